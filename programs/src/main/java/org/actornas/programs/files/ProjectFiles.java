@@ -208,14 +208,16 @@ public final class ProjectFiles {
     return "";
   }
 
+  /** A program may miss its .env, so that file is listed as a credential. */
   private static boolean isHidden(Path path) {
-    return name(path).startsWith(".") || path.endsWith("__pycache__");
+    boolean isListed = path.endsWith(".env") && Files.isRegularFile(path);
+    return (name(path).startsWith(".") && !isListed) || path.endsWith("__pycache__");
   }
 
   /** Why a file or folder stays behind unless Git tracks it; empty if it does not. */
   private static String unwanted(Path path, GitView git) throws IOException {
-    if (isHidden(path)) { // a program misses its .env, so the user must hear of that one
-      return path.endsWith(".env") && Files.isRegularFile(path) ? SECRET : HIDDEN;
+    if (isHidden(path)) {
+      return HIDDEN;
     }
     if (git.rules().ignore(path)) {
       return "in .gitignore";
