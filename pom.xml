@@ -334,6 +334,13 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- only a compiler needs the annotations -->
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <!-- only its reader of .gitignore is used, which needs no further library -->
