@@ -354,7 +354,7 @@ final class LanguageModelPresentation extends CellPresentation {
                               .flatMap(CorpusFacts::repetition)
                               .filter(repeated -> repeated.warning().isEmpty())
                               .map(Repetition::sentence),
-                          comparison.contents().map(Diagnostic::text))
+                          comparison.contents().or(this::gainOfLookup).map(Diagnostic::text))
                       .flatMap(Optional::stream)
                       .toList());
             });
