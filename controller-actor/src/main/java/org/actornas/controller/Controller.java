@@ -69,7 +69,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       NativeCalls<SearchStrategy> strategy,
       ActorRef<WeightsProtocol> store,
       ActorRef<BufferProtocol> buffer,
-      ActorRef<RunRecorder.Command> recorder,
+      ActorRef<RecorderProtocol> recorder,
       ActorRef<News> listener,
       Optional<ModelNames> names,
       boolean mixesCells) {}
@@ -125,7 +125,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private record Remembered(BufferProtocol.Sampled answer) implements Command {}
 
-  private record SaveEnded(RunRecorder.SaveEnded answer) implements Command {}
+  private record SaveEnded(RecorderProtocol.SaveEnded answer) implements Command {}
 
   private final TimerScheduler<Command> timers;
   private final Partners partners;
@@ -279,7 +279,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   }
 
   private void onShowProgress() {
-    core.progress(now()).map(RunRecorder.RecordProgress::new).ifPresent(partners.recorder()::tell);
+    core.progress(now())
+        .map(RecorderProtocol.RecordProgress::new)
+        .ifPresent(partners.recorder()::tell);
   }
 
   private void onWorkerGone(WorkerGone gone) {
@@ -307,7 +309,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     core.onPolicyFailed(String.valueOf(failed.cause().getMessage()));
   }
 
-  private void onSaveEnded(RunRecorder.SaveEnded ended) {
+  private void onSaveEnded(RecorderProtocol.SaveEnded ended) {
     if (ended.failure().isEmpty()) {
       core.onSaved(now());
     } else {
@@ -374,13 +376,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                   remember.count(),
                   getContext().messageAdapter(BufferProtocol.Sampled.class, Remembered::new)));
     } else if (action instanceof ControllerAction.RecordHistory<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RunRecorder.RecordHistory(record.lines()));
+      partners.recorder().tell(new RecorderProtocol.RecordHistory(record.lines()));
       partners.listener().tell(new Evaluated(record.lines()));
     } else if (action instanceof ControllerAction.RecordEpoch<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RunRecorder.RecordEpoch(record.epoch(), record.took()));
+      partners.recorder().tell(new RecorderProtocol.RecordEpoch(record.epoch(), record.took()));
       partners.listener().tell(new EpochFinished(record.standing(), record.took()));
     } else if (action instanceof ControllerAction.RecordTraining<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RunRecorder.RecordTraining(record.point()));
+      partners.recorder().tell(new RecorderProtocol.RecordTraining(record.point()));
     } else if (action instanceof ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
       save(save);
     } else if (action instanceof ControllerAction.Rest<ActorRef<WorkerProtocol>>) {
@@ -418,7 +420,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     partners
         .recorder()
         .tell(
-            new RunRecorder.Save(
+            new RecorderProtocol.Save(
                 save.search(),
                 partners.strategy().call(SearchStrategy::snapshot),
                 AskPattern.ask(
@@ -432,6 +434,6 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     SNAPSHOT_TIMEOUT,
                     getContext().getSystem().scheduler()),
                 save.isLast(),
-                getContext().messageAdapter(RunRecorder.SaveEnded.class, SaveEnded::new)));
+                getContext().messageAdapter(RecorderProtocol.SaveEnded.class, SaveEnded::new)));
   }
 }

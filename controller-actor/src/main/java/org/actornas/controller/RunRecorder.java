@@ -1,6 +1,5 @@
 package org.actornas.controller;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -10,23 +9,19 @@ import akka.actor.typed.javadsl.Receive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.actornas.checkpoint.FencedOffException;
-import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.RecorderProtocol.RecordEpoch;
+import org.actornas.controller.RecorderProtocol.RecordHistory;
+import org.actornas.controller.RecorderProtocol.RecordProgress;
+import org.actornas.controller.RecorderProtocol.RecordTraining;
+import org.actornas.controller.RecorderProtocol.Save;
+import org.actornas.controller.RecorderProtocol.SaveEnded;
 import org.actornas.controller.recorder.ProgressFile;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.weights.WeightsSnapshot;
-import org.actornas.runs.RunProgress;
-import org.actornas.runs.results.EpochSummary;
-import org.actornas.runs.results.TrainingPoint;
 
 /**
  * Writes the files of a run: its record (history, epochs and TensorBoard's files) and its
@@ -34,56 +29,14 @@ import org.actornas.runs.results.TrainingPoint;
  * actor waits for it during a search. If the disk fails, new output is buffered in memory until a
  * checkpoint succeeds.
  */
-public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
-
-  /** Messages to this actor, from the controller. */
-  public sealed interface Command {}
-
-  /** Records evaluated architectures. */
-  public record RecordHistory(List<Trial> lines) implements Command {
-    public RecordHistory {
-      lines = List.copyOf(lines);
-    }
-  }
-
-  /** Records an epoch that has ended. */
-  public record RecordEpoch(EpochSummary epoch, Duration took) implements Command {}
-
-  /** Records a point of a learning curve. */
-  public record RecordTraining(TrainingPoint point) implements Command {}
-
-  /** Shows readers of the run's folder how far the search is. */
-  public record RecordProgress(RunProgress progress) implements Command {}
-
-  /**
-   * Saves a checkpoint that covers everything recorded before this message. Answered by {@link
-   * SaveEnded}.
-   *
-   * @param policy a snapshot of the policy at the time of this message. The snapshots {@code
-   *     buffer} and {@code weights} are taken at the same time
-   * @param isLast whether the search is over
-   */
-  public record Save(
-      SearchSnapshot search,
-      CompletionStage<PolicySnapshot> policy,
-      CompletionStage<BufferSnapshot> buffer,
-      CompletionStage<WeightsSnapshot> weights,
-      boolean isLast,
-      ActorRef<SaveEnded> replyTo)
-      implements Command {}
-
-  /**
-   * Answer to {@link Save}.
-   *
-   * @param failure why the checkpoint could not be saved; empty if it is on disk
-   */
-  public record SaveEnded(Optional<String> failure) {}
+public final class RunRecorder extends AbstractBehavior<RecorderProtocol> {
 
   private final RunStorage storage;
   private final LongSupplier nanoTime;
   private final ProgressFile progress;
 
-  private RunRecorder(ActorContext<Command> context, RunStorage storage, LongSupplier nanoTime) {
+  private RunRecorder(
+      ActorContext<RecorderProtocol> context, RunStorage storage, LongSupplier nanoTime) {
     super(context);
     this.storage = storage;
     this.progress = new ProgressFile(storage.fence());
@@ -96,12 +49,12 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
    * @param storage the run's files, which the actor closes when it stops
    * @param nanoTime a monotonic clock
    */
-  public static Behavior<Command> create(RunStorage storage, LongSupplier nanoTime) {
+  public static Behavior<RecorderProtocol> create(RunStorage storage, LongSupplier nanoTime) {
     return Behaviors.setup(context -> new RunRecorder(context, storage, nanoTime));
   }
 
   @Override
-  public Receive<Command> createReceive() {
+  public Receive<RecorderProtocol> createReceive() {
     return newReceiveBuilder()
         .onMessage(RecordHistory.class, this::onHistory)
         .onMessage(RecordEpoch.class, this::onEpoch)
@@ -112,27 +65,27 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
         .build();
   }
 
-  private Behavior<Command> onHistory(RecordHistory command) {
+  private Behavior<RecorderProtocol> onHistory(RecordHistory command) {
     storage.record(command.lines());
     return this;
   }
 
-  private Behavior<Command> onEpoch(RecordEpoch command) {
+  private Behavior<RecorderProtocol> onEpoch(RecordEpoch command) {
     storage.files().epoch(command.epoch(), command.took());
     return this;
   }
 
-  private Behavior<Command> onTraining(RecordTraining command) {
+  private Behavior<RecorderProtocol> onTraining(RecordTraining command) {
     storage.files().training(command.point());
     return this;
   }
 
-  private Behavior<Command> onProgress(RecordProgress command) {
+  private Behavior<RecorderProtocol> onProgress(RecordProgress command) {
     progress.show(command.progress());
     return this;
   }
 
-  private Behavior<Command> onSave(Save command) throws FencedOffException {
+  private Behavior<RecorderProtocol> onSave(Save command) throws FencedOffException {
     if (command.isLast()) {
       progress.delete();
     }
@@ -157,7 +110,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
     return this;
   }
 
-  private Behavior<Command> onStop() {
+  private Behavior<RecorderProtocol> onStop() {
     progress.delete();
     storage.close();
     return this;

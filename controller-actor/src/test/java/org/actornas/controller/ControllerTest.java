@@ -51,7 +51,7 @@ class ControllerTest {
   private final TestProbe<WorkerProtocol> worker = kit.createTestProbe();
   private final TestProbe<Controller.News> listener = kit.createTestProbe();
   private final TestProbe<Controller.Evaluated> evaluated = kit.createTestProbe();
-  private final TestProbe<RunRecorder.Command> recorder = kit.createTestProbe();
+  private final TestProbe<RecorderProtocol> recorder = kit.createTestProbe();
   private final FakeStrategy strategy = new FakeStrategy(-1);
 
   @AfterEach
@@ -110,12 +110,12 @@ class ControllerTest {
         });
   }
 
-  private RunRecorder.Save lastSave() {
-    RunRecorder.Command command = recorder.receiveMessage();
-    while (!(command instanceof RunRecorder.Save)) {
+  private RecorderProtocol.Save lastSave() {
+    RecorderProtocol command = recorder.receiveMessage();
+    while (!(command instanceof RecorderProtocol.Save)) {
       command = recorder.receiveMessage();
     }
-    return (RunRecorder.Save) command;
+    return (RecorderProtocol.Save) command;
   }
 
   @Test
@@ -213,18 +213,19 @@ class ControllerTest {
   }
 
   /** A recorder that reports success for each checkpoint. */
-  private Behavior<RunRecorder.Command> recording() {
+  private Behavior<RecorderProtocol> recording() {
     return Behaviors.receiveMessage(
         command -> {
           recorder.ref().tell(command);
-          if (command instanceof RunRecorder.Save save) {
+          if (command instanceof RecorderProtocol.Save save) {
             // does not block, because the partners may have stopped at the end of a test
             var _ =
                 save.policy()
                     .thenCompose(policy -> save.buffer())
                     .thenCompose(buffer -> save.weights())
                     .thenRun(
-                        () -> save.replyTo().tell(new RunRecorder.SaveEnded(Optional.empty())));
+                        () ->
+                            save.replyTo().tell(new RecorderProtocol.SaveEnded(Optional.empty())));
           }
           return Behaviors.same();
         });

@@ -40,7 +40,7 @@ class RunRecorderTest {
 
   @TempDir Path folder;
   private final ActorTestKit kit = ActorTestKit.create();
-  private final TestProbe<RunRecorder.SaveEnded> answers = kit.createTestProbe();
+  private final TestProbe<RecorderProtocol.SaveEnded> answers = kit.createTestProbe();
 
   @AfterEach
   void stop() {
@@ -65,8 +65,8 @@ class RunRecorderTest {
         cell -> Optional.empty());
   }
 
-  private RunRecorder.Save save(CompletableFuture<PolicySnapshot> policy) {
-    return new RunRecorder.Save(
+  private RecorderProtocol.Save save(CompletableFuture<PolicySnapshot> policy) {
+    return new RecorderProtocol.Save(
         ScriptedSearch.of(0, false, 1).snapshot(),
         policy,
         CompletableFuture.completedFuture(BufferSnapshot.EMPTY),
@@ -77,13 +77,13 @@ class RunRecorderTest {
 
   @Test
   void a_checkpoint_has_what_was_recorded_before_it() throws IOException {
-    ActorRef<RunRecorder.Command> recorder =
+    ActorRef<RecorderProtocol> recorder =
         kit.spawn(RunRecorder.create(storage(), System::nanoTime));
 
-    recorder.tell(new RunRecorder.RecordHistory(List.of(LINE, LINE)));
+    recorder.tell(new RecorderProtocol.RecordHistory(List.of(LINE, LINE)));
     recorder.tell(save(CompletableFuture.completedFuture(new PolicySnapshot(0, Map.of()))));
-    recorder.tell(new RunRecorder.RecordHistory(List.of(LINE)));
-    answers.expectMessage(new RunRecorder.SaveEnded(Optional.empty()));
+    recorder.tell(new RecorderProtocol.RecordHistory(List.of(LINE)));
+    answers.expectMessage(new RecorderProtocol.SaveEnded(Optional.empty()));
     recorder.tell(save(CompletableFuture.failedFuture(new IllegalStateException("no memory"))));
     assertThat(answers.receiveMessage().failure()).as("the line before was recorded").isPresent();
     kit.stop(recorder);
@@ -97,19 +97,19 @@ class RunRecorderTest {
 
   @Test
   void a_failed_snapshot_fails_the_checkpoint_but_not_the_recorder() throws IOException {
-    ActorRef<RunRecorder.Command> recorder =
+    ActorRef<RecorderProtocol> recorder =
         kit.spawn(RunRecorder.create(storage(), System::nanoTime));
 
     recorder.tell(save(CompletableFuture.failedFuture(new IllegalStateException("no memory"))));
     assertThat(answers.receiveMessage().failure().orElseThrow()).contains("no memory");
 
     recorder.tell(save(CompletableFuture.completedFuture(new PolicySnapshot(0, Map.of()))));
-    answers.expectMessage(new RunRecorder.SaveEnded(Optional.empty()));
+    answers.expectMessage(new RecorderProtocol.SaveEnded(Optional.empty()));
   }
 
   @Test
   void the_recorder_of_a_former_leader_ends() throws IOException {
-    ActorRef<RunRecorder.Command> recorder =
+    ActorRef<RecorderProtocol> recorder =
         kit.spawn(RunRecorder.create(storage(), System::nanoTime));
     storage().close();
 
@@ -122,15 +122,15 @@ class RunRecorderTest {
   void each_failed_write_sync_or_rename_is_reported_and_the_next_checkpoint_loses_nothing()
       throws IOException {
     FlakyDisk disk = new FlakyDisk();
-    ActorRef<RunRecorder.Command> recorder =
+    ActorRef<RecorderProtocol> recorder =
         kit.spawn(RunRecorder.create(storage(disk), System::nanoTime));
-    RunRecorder.Save save =
+    RecorderProtocol.Save save =
         save(CompletableFuture.completedFuture(new PolicySnapshot(0, Map.of())));
     int lines = 0;
     Optional<String> failure;
     do {
       disk.operationsLeft.set(lines++);
-      recorder.tell(new RunRecorder.RecordHistory(List.of(LINE)));
+      recorder.tell(new RecorderProtocol.RecordHistory(List.of(LINE)));
       recorder.tell(save);
       failure = answers.receiveMessage().failure();
       assertThat(failure.isPresent()).isEqualTo(disk.operationsLeft.get() < 0);
@@ -138,7 +138,7 @@ class RunRecorderTest {
 
       disk.operationsLeft.set(Integer.MAX_VALUE);
       recorder.tell(save);
-      answers.expectMessage(new RunRecorder.SaveEnded(Optional.empty()));
+      answers.expectMessage(new RecorderProtocol.SaveEnded(Optional.empty()));
     } while (failure.isPresent());
     kit.stop(recorder);
 

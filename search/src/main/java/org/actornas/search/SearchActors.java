@@ -20,6 +20,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
+import org.actornas.controller.RecorderProtocol;
 import org.actornas.controller.RunRecorder;
 import org.actornas.controller.core.ModelNames;
 import org.actornas.controller.policy.PolicySnapshot;
@@ -201,7 +202,7 @@ public record SearchActors(
         spawn(parent, WeightsStore.create(resources.weights()), "weights", run);
     BufferState buffer =
         BufferState.empty(parts.config().search().memory().capacity(), parts.random());
-    ActorRef<RunRecorder.Command> recorder =
+    ActorRef<RecorderProtocol> recorder =
         parent.spawn(
             RunRecorder.create(resources.storage(), System::nanoTime),
             "recorder",

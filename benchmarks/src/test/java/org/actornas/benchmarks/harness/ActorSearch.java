@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.controller.Controller;
-import org.actornas.controller.RunRecorder;
+import org.actornas.controller.RecorderProtocol;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -46,7 +46,7 @@ final class ActorSearch implements AutoCloseable {
   private final NativeCalls<SearchStrategy> strategy;
   private final ActorRef<WeightsProtocol> store;
   private final ActorRef<ControllerProtocol> controller;
-  private final TestProbe<RunRecorder.Command> recorder = kit.createTestProbe();
+  private final TestProbe<RecorderProtocol> recorder = kit.createTestProbe();
   private final TestProbe<Controller.News> listener = kit.createTestProbe();
   private final TestProbe<Worker.Rejection> rejections = kit.createTestProbe();
 
@@ -82,12 +82,12 @@ final class ActorSearch implements AutoCloseable {
   }
 
   /** A recorder that confirms each save without writing anything. */
-  private static Behavior<RunRecorder.Command> recording(ActorRef<RunRecorder.Command> history) {
+  private static Behavior<RecorderProtocol> recording(ActorRef<RecorderProtocol> history) {
     return Behaviors.receiveMessage(
         command -> {
-          if (command instanceof RunRecorder.Save save) {
-            save.replyTo().tell(new RunRecorder.SaveEnded(Optional.empty()));
-          } else if (command instanceof RunRecorder.RecordHistory) {
+          if (command instanceof RecorderProtocol.Save save) {
+            save.replyTo().tell(new RecorderProtocol.SaveEnded(Optional.empty()));
+          } else if (command instanceof RecorderProtocol.RecordHistory) {
             history.tell(command);
           }
           return Behaviors.same();
@@ -155,8 +155,8 @@ final class ActorSearch implements AutoCloseable {
     int races = (parts.config().search().candidates().count() + raceSize - 1) / raceSize;
     int messages = epochs * steps + races;
     List<SequentialSearch.Evaluated> history = new ArrayList<>();
-    for (RunRecorder.Command command : recorder.receiveSeveralMessages(messages)) {
-      if (command instanceof RunRecorder.RecordHistory lines) {
+    for (RecorderProtocol command : recorder.receiveSeveralMessages(messages)) {
+      if (command instanceof RecorderProtocol.RecordHistory lines) {
         for (Trial line : lines.lines()) {
           history.add(
               new SequentialSearch.Evaluated(line.architecture(), Objectives.PERPLEXITY.of(line)));
