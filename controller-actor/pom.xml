@@ -10,7 +10,11 @@
   </parent>
 
   <artifactId>controller-actor</artifactId>
-  <description>The controller: its policy, search strategies, leases, and the record of a run</description>
+  <description>The controller: the stages of a search, and its leases</description>
+
+  <properties>
+    <fixtures.phase>package</fixtures.phase>
+  </properties>
 
   <dependencies>
     <dependency>

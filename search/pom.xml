@@ -123,4 +123,24 @@
       </properties>
     </profile>
   </profiles>
+
+  <profiles>
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!unchecked</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.actornas</groupId>
+          <artifactId>controller-actor</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

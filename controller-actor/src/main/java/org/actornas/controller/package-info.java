@@ -1,4 +1,4 @@
-/** The actors that lead a search ({@link Controller}) and write its files ({@link RunRecorder}). */
+/** The actor that leads a search: {@link Controller}. */
 @NullMarked
 package org.actornas.controller;
 

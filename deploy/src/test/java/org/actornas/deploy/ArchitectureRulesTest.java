@@ -83,6 +83,7 @@ class ArchitectureRulesTest {
     "org.actornas.buffer",
     "org.actornas.search",
     "org.actornas.search.local",
+    "org.actornas.search.recorder",
     "org.actornas.web",
     "org.actornas.cluster..",
     "org.actornas.deploy.."

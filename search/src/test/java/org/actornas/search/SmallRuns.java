@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
@@ -24,6 +23,7 @@ import org.actornas.search.local.LocalSearch;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.problem.StartFolder;
+import org.actornas.search.recorder.RunStorage;
 import org.actornas.search.text.Style;
 import org.awaitility.Awaitility;
 

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.runs.ChoicesFile;
 import org.actornas.runs.Run;
@@ -28,6 +27,7 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SmallerModelFiles;
 import org.actornas.runs.UnreadableRunException;
+import org.actornas.search.recorder.PolicyFile;
 import org.actornas.web.Requests.MissingException;
 import org.actornas.web.ZippedFolder.Portion;
 

@@ -34,7 +34,7 @@ import org.actornas.runs.plan.Asynchrony;
  * result does not depend on the speed of workers. In the overlapped schedule it learns in the order
  * of arrival, so that it does not wait for a slow worker. One update can learn from several steps.
  */
-final class ControllerSteps {
+public final class ControllerSteps {
   private final Rewards rewards;
   private final Asynchrony asynchrony;
 
@@ -325,7 +325,7 @@ final class ControllerSteps {
    * @param rewarded the IDs of the tasks whose rewards have arrived, in the order of arrival
    */
   @JsonIgnoreProperties("ranked") // some stored checkpoints repeat the history's rewards here
-  record Snapshot(List<SavedStep> steps, List<Long> rewarded) {}
+  public record Snapshot(List<SavedStep> steps, List<Long> rewarded) {}
 
   Snapshot snapshot() {
     return new Snapshot(

@@ -13,7 +13,7 @@ import org.actornas.runs.plan.SearchSettings;
  * The progress of the policy: its version, the baseline, the updates so far and the steps that wait
  * for their rewards.
  */
-final class PolicyProgress {
+public final class PolicyProgress {
   private final SearchSettings settings;
   private final ControllerSteps steps;
   private Baseline baseline;
@@ -115,7 +115,7 @@ final class PolicyProgress {
    * @param stepsInSearch the number of controller steps sampled in the whole search
    * @param updatesInSearch the number of updates applied or dropped in the whole search
    */
-  record Snapshot(
+  public record Snapshot(
       Baseline baseline,
       long version,
       int updatesInPhase,

@@ -64,7 +64,7 @@ public record SearchSnapshot(
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
       Optional<FinalStage.Snapshot> finals) {
-    static Phases of(
+    public static Phases of(
         SharedTraining.Snapshot training,
         PolicyProgress.Snapshot policy,
         ClosingPhases.Snapshot last) {

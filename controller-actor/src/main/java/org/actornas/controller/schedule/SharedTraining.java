@@ -17,7 +17,7 @@ import org.actornas.runs.results.TrainingTally;
  * The tasks, cursors and loss of the current epoch's shared training. If the tasks of the next
  * epoch are already planned, they are included.
  */
-final class SharedTraining {
+public final class SharedTraining {
   private final SearchSettings settings;
   private final CursorPool cursors;
   private final Map<Long, Task.Training> open = new LinkedHashMap<>();
@@ -136,7 +136,7 @@ final class SharedTraining {
    * @param epochs the number of epochs whose cells have been sampled
    * @param minibatches the number of minibatches planned in the whole search
    */
-  record Planned(int epochs, long minibatches) {}
+  public record Planned(int epochs, long minibatches) {}
 
   /**
    * A snapshot of shared training.
@@ -148,7 +148,7 @@ final class SharedTraining {
    * @param open the tasks that are not done, in the order of planning
    * @param cursors the places in the training data
    */
-  record Snapshot(
+  public record Snapshot(
       int epoch,
       Planned planned,
       long tasksDone,
@@ -157,7 +157,7 @@ final class SharedTraining {
       List<Task.Training> open,
       CursorPool.Snapshot cursors) {
     /** The state between two epochs, without open tasks and with all cursors at their start. */
-    static Snapshot idle(int epoch, Planned planned, long tasksDone) {
+    public static Snapshot idle(int epoch, Planned planned, long tasksDone) {
       return new Snapshot(
           epoch,
           planned,

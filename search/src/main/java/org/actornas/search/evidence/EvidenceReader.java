@@ -27,7 +27,6 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.policy.SampledDecisions;
-import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -43,6 +42,7 @@ import org.actornas.runs.RunFacts;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
+import org.actornas.search.recorder.PolicyFile;
 import org.actornas.tensorflow.SessionSettings;
 
 /**

@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
@@ -20,6 +19,7 @@ import org.actornas.runs.UnfinishedModel;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.problem.SentText;
+import org.actornas.search.recorder.RunStorage;
 import org.actornas.search.text.FailureText;
 import org.actornas.worker.engine.Problem;
 

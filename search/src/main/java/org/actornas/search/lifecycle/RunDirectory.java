@@ -23,7 +23,6 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -45,6 +44,7 @@ import org.actornas.search.Widening;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.recorder.RunStorage;
 import org.actornas.search.text.FailureText;
 
 /**

@@ -11,8 +11,6 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.PolicyFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -31,6 +29,8 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.notes.SettingNotes;
+import org.actornas.search.recorder.PolicyFile;
+import org.actornas.search.recorder.RunStorage;
 import org.actornas.tensorflow.SessionSettings;
 import org.slf4j.LoggerFactory;
 

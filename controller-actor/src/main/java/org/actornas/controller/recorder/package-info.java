@@ -1,5 +1,0 @@
-/** Writes and reads the files of a run: its record and its checkpoints. */
-@NullMarked
-package org.actornas.controller.recorder;
-
-import org.jspecify.annotations.NullMarked;
