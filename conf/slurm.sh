@@ -155,5 +155,5 @@ case $now in
   *stopped*) exit 12 ;;
 esac
 for run in "$NAS_RUNS"/*/; do
-  [[ $("$nas" show --json "$run") != *'The one shown as the best only comes closest'* ]] || exit 13
+  ! [[ $("$nas" show --json "$run") =~ '"best":{"trial":'[^,]+',"feasible":false' ]] || exit 13
 done
