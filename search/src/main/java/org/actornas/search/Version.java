@@ -9,6 +9,11 @@ import java.util.Properties;
 public final class Version {
   private Version() {}
 
+  /** Whether a result of {@link #current} differs from this program's at most in the commit. */
+  public static boolean hasOwnNumber(String version) {
+    return (current() + " ").startsWith(version.split(" ", 2)[0] + " ");
+  }
+
   /** Returns a string such as {@code 0.1.0 (commit 4e91493)}. */
   public static String current() {
     Properties build = new Properties();

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Deletes the figures and tables that only an earlier report had. The captions of its page list its
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 final class StaleFigures {
   private static final Pattern LIST = Pattern.compile("<span class=\"files\">(.*?)</span>");
 
-  private static final Pattern FILE = Pattern.compile("figures/([\\w -]+)(\\.(?:png|svg|pdf|csv))");
+  private static final Pattern FILE = Pattern.compile("figures/([\\w -]+\\.(?:png|svg|pdf|csv))");
 
   private StaleFigures() {}
 
@@ -39,12 +38,11 @@ final class StaleFigures {
     }
   }
 
-  /** Each picture has a CSV file, whose name the pages of earlier releases abbreviate. */
   private static Set<String> listed(String html) {
     return LIST.matcher(html)
         .results()
         .flatMap(list -> FILE.matcher(list.group(1)).results())
-        .flatMap(file -> Stream.of(file.group(2), ".csv").map(file.group(1)::concat))
+        .map(file -> file.group(1))
         .collect(toSet());
   }
 }

@@ -364,7 +364,7 @@ class ReportFilesTest {
     Path figures = Files.createDirectory(folder.resolve("figures"));
     Files.writeString(
         folder.resolve("report.html"),
-        "<span class=\"files\">figures/figure3-darts.png, .csv; figures/../own.csv</span>");
+        "<span class=\"files\">figures/figure3-darts.png, figures/figure3-darts.csv; figures/../own.csv</span>");
     for (String name :
         List.of("figure3-darts.png", "figure3-darts.csv", "figure3-darts.pdf", "../own.csv")) {
       Files.createFile(figures.resolve(name));

@@ -80,6 +80,7 @@ public final class ClusterClient {
   private final Consumer<String> waits;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
+  private volatile boolean isVersionChecked;
 
   /**
    * @param node the address of the node's web server, such as {@code http://127.0.0.1:8558}
@@ -133,7 +134,7 @@ public final class ClusterClient {
     return read(json, ClusterStatus.class);
   }
 
-  /** Returns the raw JSON of {@link #status}, including keys added by newer versions. */
+  /** Returns the raw JSON of {@link #status}. */
   public String statusJson(String run) throws ClusterException, InterruptedException {
     return send(request(address("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
   }
@@ -143,7 +144,7 @@ public final class ClusterClient {
    *
    * @param curve the mean value of the objective in each finished epoch; null if it is unknown
    */
-  public record Means(List<@Nullable Double> curve, @Nullable ObjectiveRow objective) {}
+  public record Means(List<@Nullable Double> curve, ObjectiveRow objective) {}
 
   /** Returns the means of a run. Only core nodes answer this request. */
   public Means means(String run) throws ClusterException, InterruptedException {
@@ -184,13 +185,13 @@ public final class ClusterClient {
             Map.entry("after", after.equals(Instant.MIN) ? "" : after.toString()),
             Map.entry("cursor", cursor));
     Log answer = get("log", query, Log.class);
-    boolean usesCursor = !cursor.isEmpty() && !answer.cursor().isEmpty();
+
     List<RecordedLog.Line> lines =
         answer.lines().stream()
             .map(line -> new RecordedLog.Line(Instant.parse(line.path("time").asText()), line))
-            .filter(line -> usesCursor || line.time().isAfter(after)) // earlier releases ignore it
             .toList();
-    boolean isCut = !usesCursor && limit > lines.size() && lines.size() == RecordedLog.MOST_LINES;
+    boolean isCut =
+        cursor.isEmpty() && limit > lines.size() && lines.size() == RecordedLog.MOST_LINES;
     return new RecordedLog.Lines(lines, answer.cursor(), answer.gap() || isCut);
   }
 
@@ -207,7 +208,7 @@ public final class ClusterClient {
     } else if (!type.equals(ZIP)) {
       throw new ClusterException(
           ClusterException.Reason.REJECTED,
-          "%s offers no downloads (status %d). Name a core node of this version by --core or NAS_CORE"
+          "%s offers no downloads (status %d). Name a core node by --core or NAS_CORE"
               .formatted(node, response.statusCode()));
     }
   }
@@ -259,24 +260,7 @@ public final class ClusterClient {
    */
   public String submit(String run, String config, int priority, int weight)
       throws ClusterException, InterruptedException {
-    try {
-      return post("/search", new CommandBody(run, config, null, priority, weight));
-    } catch (ClusterException e) {
-      String version =
-          String.valueOf(e.getMessage()).contains("unknown key") ? version() : Version.current();
-      throw version.equals(Version.current())
-          ? e
-          : new ClusterException(
-              e.reason(),
-              "the cluster has version %s, and lacks settings of this nas, which has version %s. Submit with the cluster's version, or upgrade the cluster; see docs/install.md"
-                  .formatted(version, Version.current()));
-    }
-  }
-
-  private record Place(String version) {}
-
-  private String version() throws ClusterException, InterruptedException {
-    return get("place", List.of(), Place.class).version();
+    return post("/search", new CommandBody(run, config, null, priority, weight));
   }
 
   /**
@@ -410,11 +394,40 @@ public final class ClusterClient {
     return read(accepted(response), Answer.class).message();
   }
 
-  private HttpRequest.Builder posting(String path, String type, HttpRequest.BodyPublisher body) {
+  private HttpRequest.Builder posting(String path, String type, HttpRequest.BodyPublisher body)
+      throws ClusterException, InterruptedException {
     return request(address(path)).header("Content-Type", type).POST(body);
   }
 
-  private HttpRequest.Builder request(URI address) {
+  private HttpRequest.Builder request(URI address) throws ClusterException, InterruptedException {
+    if (!isVersionChecked) {
+      checkVersion();
+    }
+    return authorized(address);
+  }
+
+  private record Place(String version) {}
+
+  /** If the server names no version, the request that follows says what is wrong with it. */
+  private void checkVersion() throws ClusterException, InterruptedException {
+    String version;
+    try {
+      HttpRequest request = authorized(address("/api/place")).timeout(CONNECT).build();
+      String answer = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      version = JsonText.read(answer, Place.class).version();
+    } catch (IOException e) {
+      return;
+    }
+    if (!version.isEmpty() && !Version.hasOwnNumber(version)) {
+      throw new ClusterException(
+          ClusterException.Reason.OTHER_VERSION,
+          "the cluster at %s has version %s, but this nas has version %s. Use the cluster's version here, or upgrade the cluster; see docs/install.md"
+              .formatted(node, version, Version.current()));
+    }
+    isVersionChecked = !version.isEmpty();
+  }
+
+  private HttpRequest.Builder authorized(URI address) {
     HttpRequest.Builder request = HttpRequest.newBuilder(address).header("User-Agent", PROGRAM);
     token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
     return request;

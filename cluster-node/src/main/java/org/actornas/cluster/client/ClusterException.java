@@ -8,7 +8,9 @@ public final class ClusterException extends Exception {
     /** No node of a cluster answers. */
     UNREACHABLE,
     /** The node rejects the request. */
-    REJECTED
+    REJECTED,
+    /** The node has another version than this program. */
+    OTHER_VERSION
   }
 
   private final Reason reason;

@@ -70,7 +70,7 @@ public record ClusterStatus(
       boolean checkpointFails,
       double elapsedSeconds,
       double remainingSeconds,
-      @Nullable ObjectiveRow objective,
+      ObjectiveRow objective,
       @JsonInclude(NON_NULL) @Nullable LimitRow limit) {
 
     static Details of(Status status, SearchStatus search) {
@@ -100,11 +100,7 @@ public record ClusterStatus(
     }
 
     public Standing standing() {
-      // A node of the first release names no objective, and has only two.
-      Objectives objectives =
-          objective != null
-              ? objective.objectives()
-              : metrics.containsKey("best_reward") ? Objectives.REWARD : Objectives.PERPLEXITY;
+      Objectives objectives = objective.objectives();
       List<NamedNumber> values = new ArrayList<>();
       Objectives named = ShownObjectives.asLoss(objectives);
       for (Metric metric : Metric.carried(named)) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.actornas.search.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,15 @@ class ClusterClientTest {
             new ClusterClient(address, new Token(Optional.empty(), "none"), waits::add)
                 .command("pause", "r"))
         .isEqualTo("paused");
+  }
+
+  @Test
+  void another_commit_of_the_same_version_is_accepted() throws Exception {
+    String version = Version.current().replaceFirst(" .*", "") + " (commit other)";
+    answer("/api/place", 200, "{\"version\":\"%s\"}".formatted(version));
+    answer("/search/pause", 200, "{\"message\":\"paused\"}");
+
+    assertThat(client.command("pause", "r")).isEqualTo("paused");
   }
 
   private void answer(String path, int status, String body) {

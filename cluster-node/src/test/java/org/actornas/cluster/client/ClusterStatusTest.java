@@ -21,6 +21,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.json.JsonText;
+import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
@@ -132,18 +133,21 @@ class ClusterStatusTest {
 
   @Test
   void a_command_reads_the_status_of_a_program_that_has_no_reward_yet() throws IOException {
-    ClusterStatus.Details read =
-        JsonText.read("{\"best_reward\": null, \"future\": [1]}", ClusterStatus.Details.class);
+    ClusterStatus.Details read = ofProgram("\"best_reward\": null");
 
     assertThat(read.standing().objectives()).isEqualTo(Objectives.REWARD);
     assertThat(read.remainingSeconds()).isNaN();
   }
 
+  private static ClusterStatus.Details ofProgram(String metrics) throws IOException {
+    String objective = JsonText.write(ObjectiveRow.of(Objectives.REWARD));
+    return JsonText.read(
+        "{\"objective\": %s, %s}".formatted(objective, metrics), ClusterStatus.Details.class);
+  }
+
   @Test
   void a_command_finds_the_loss_beside_the_reward() throws IOException {
-    Standing read =
-        JsonText.read("{\"best_reward\": -2, \"best_loss\": 2}", ClusterStatus.Details.class)
-            .standing();
+    Standing read = ofProgram("\"best_reward\": -2, \"best_loss\": 2").standing();
 
     assertThat(ShownObjectives.of(read).objectives().main().name()).isEqualTo("loss");
     assertThat(Metric.byKey(read))

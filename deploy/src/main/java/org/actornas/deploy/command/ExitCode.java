@@ -38,6 +38,8 @@ public enum ExitCode {
   SEARCH_STOPPED(12),
   /** The search has ended, but no result meets its constraints. The run has the closest one. */
   CONSTRAINTS_MISSED(13),
+  /** The core node has another version than this command. */
+  OTHER_VERSION(14),
   /** The terminal was closed (SIGHUP). The command saved its state before it ended. */
   HUNG_UP(129),
   /** The user pressed Ctrl-C (SIGINT). The command saved its state before it ended. */
@@ -69,6 +71,7 @@ public enum ExitCode {
           switch (cluster.reason()) {
             case UNREACHABLE -> CLUSTER_UNREACHABLE;
             case REJECTED -> CLUSTER_REJECTED;
+            case OTHER_VERSION -> OTHER_VERSION;
           };
       case SearchFailedException search ->
           switch (search.reason()) {

@@ -53,6 +53,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "11:cluster rejects the request",
       "12:search was stopped (submit --wait)",
       "13:no result meets the constraints",
+      "14:cluster has another version",
       "129:terminal closed",
       "130:Ctrl-C",
       "137:killed or out of memory",

@@ -38,13 +38,10 @@ final class OutputOptions {
 
   /**
    * Returns the settings of the log, with the lowest level whose lines the console shows as they
-   * are. An older Python package recognizes logged warnings in that form.
+   * are.
    */
   SearchConfig.Log log(SearchConfig.Log given, boolean showsLog) {
-    Level least =
-        showsLog
-            ? (quiet ? Level.WARN : Level.TRACE)
-            : isForProgram() && !callerWarns() ? Level.WARN : Level.ERROR;
+    Level least = showsLog ? (quiet ? Level.WARN : Level.TRACE) : Level.ERROR;
     return given.console().toInt() >= least.toInt()
         ? given
         : new SearchConfig.Log(least, given.file(), given.maxFileSize(), given.maxFiles());

@@ -95,10 +95,7 @@ final class TopCommand implements Callable<Integer> {
       ClusterClient.Means read = client.means(run);
       List<Double> means =
           read.curve().stream().map(mean -> mean == null ? Double.NaN : mean).toList();
-      String title =
-          // the first release names no objective
-          "mean %s of each epoch"
-              .formatted(read.objective() == null ? "perplexity" : read.objective().name());
+      String title = "mean %s of each epoch".formatted(read.objective().name());
       int most = style.width() - title.length() - 1;
       return means.size() < 2 || most < 2
           ? List.of()

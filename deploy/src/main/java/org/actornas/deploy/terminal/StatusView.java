@@ -217,7 +217,7 @@ public final class StatusView {
       return reason == null || reason.isEmpty() ? "idle" : "idle: " + reason;
     }
     int attempt = lease.attempt();
-    // One-stage has no finalists, but the released name of its task says so.
+    // One-stage has no finalists, but the name of its task says so.
     return "%s %d".formatted(lease.work().replace("train-finalist", "train"), lease.task())
         + (attempt > 1 ? " (attempt %d)".formatted(attempt) : "");
   }

@@ -20,6 +20,7 @@ import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.cluster.ClusterSearch;
 import org.actornas.search.TestMachine;
+import org.actornas.search.Version;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.LatestModel;
@@ -309,7 +310,7 @@ class ClusterResultTest {
             "cluster.http.port=" + http)
         .forEach(sources::assignment);
     Path logs = folder.resolve("cluster/logs");
-    RunPages.Place place = new RunPages.Place(runs.toString(), "code", true);
+    RunPages.Place place = new RunPages.Place(runs.toString(), Version.current(), true);
     ClusterNode started =
         ClusterNode.start(
             sources.resolve().settings(),

@@ -21,6 +21,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.Summary;
+import org.actornas.search.Version;
 import org.actornas.search.config.Runs;
 import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
@@ -74,7 +75,7 @@ class ClusterRunsTest {
     WrittenRuns.byProgram(runs.resolve("open"), "[{ name = a, choices = [x, y] }]", List.of("0 1"));
     SearchBook.open(runs).save(HostedSearch.accepted("open", 0, "2026-01-01T00:00:00Z", ""));
     Files.createDirectory(runs.resolve("open/checkpoints"));
-    server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test");
+    server = WebServer.start(runs, "127.0.0.1", 0, List.of(), Version.current());
     token = WebClient.tokenOption(server, runs);
   }
 
@@ -155,7 +156,7 @@ class ClusterRunsTest {
           "--seed=" + words[2]);
     }
 
-    try (WebServer core = WebServer.start(home, "127.0.0.1", 0, List.of(), "test")) {
+    try (WebServer core = WebServer.start(home, "127.0.0.1", 0, List.of(), Version.current())) {
       Ended ended =
           SmallSearch.plain(
               "report",

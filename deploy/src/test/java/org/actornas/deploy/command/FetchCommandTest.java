@@ -22,6 +22,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.SmallRuns;
+import org.actornas.search.Version;
 import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
 import org.junit.jupiter.api.AfterAll;
@@ -53,7 +54,7 @@ class FetchCommandTest {
     Files.createSymbolicLink(best.resolve("file-link"), runs.resolve("done/search.json"));
     Files.createSymbolicLink(best.resolve("folder-link"), runs);
     Files.createSymbolicLink(best("linked", SearchStage.STOPPED), best);
-    server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test");
+    server = WebServer.start(runs, "127.0.0.1", 0, List.of(), Version.current());
     token = WebClient.tokenOption(server, runs);
   }
 

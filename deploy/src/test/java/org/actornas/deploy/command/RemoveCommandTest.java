@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
+import org.actornas.search.Version;
 import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
 import org.actornas.web.WrittenRuns;
@@ -57,7 +58,7 @@ class RemoveCommandTest {
     StringWriter out = new StringWriter();
     InputStream keyboard = System.in;
     System.setIn(new ByteArrayInputStream(new byte[] {'n'}));
-    try (WebServer server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test")) {
+    try (WebServer server = WebServer.start(runs, "127.0.0.1", 0, List.of(), Version.current())) {
       String token = WebClient.tokenOption(server, runs);
       CompletableFuture<Integer> code =
           CompletableFuture.supplyAsync(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.actornas.cluster.client.ClusterClient;
+import org.actornas.search.Version;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.awaitility.Awaitility;
@@ -199,16 +200,15 @@ class SubmitCommandTest {
   }
 
   @Test
-  void an_older_cluster_is_named_by_its_version() {
-    answerSearch(409);
-    answer("/api/place", () -> "{\"version\":\"0.1 (abc)\"}");
+  void a_cluster_of_another_version_gets_no_search() {
+    answerSearch(200);
+    answer("/api/place", () -> "{\"version\":\"0.1 (commit abc)\"}");
 
     SmallSearch.Ended ended = submit();
 
-    assertThat(ended.code()).isEqualTo(ExitCode.CLUSTER_REJECTED.code());
-    assertThat(ended.err())
-        .contains("the cluster has version 0.1 (abc)")
-        .doesNotContain("unknown key");
+    assertThat(ended.code()).isEqualTo(14);
+    assertThat(ended.err()).contains("0.1 (commit abc)", Version.current(), "upgrade");
+    assertThat(submitted).isEmpty();
   }
 
   @Test

@@ -249,10 +249,7 @@ public record RunDirectory(String id, Path path) {
     }
   }
 
-  /**
-   * Also checks that a complete search has not reached its budget. Released Python packages match
-   * "the run in ... is complete", so these words must stay.
-   */
+  /** Also checks that a complete search has not reached its budget. */
   void requireResumable(SearchConfig stored, SearchConfig config) throws SearchFailedException {
     if (!config.recipe().searches() && isComplete(path)) {
       throw new SearchFailedException(
