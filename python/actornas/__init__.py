@@ -1,8 +1,8 @@
 """Connects a Python program to actor-nas. See docs/python.md, docs/shrink.md and docs/supernet.md."""
 
+import importlib as _importlib
 import typing as _typing
 
-from . import _aliases
 from ._choices.api import freeze, search_model
 from ._choices.results import FoundModel, FoundModels
 from ._client.launcher import ConfigurationError, SearchError
@@ -19,8 +19,8 @@ from ._supernet.flop_counter import flops
 from ._supernet.server import supernet
 from ._text.model import LanguageModel, load_model
 from ._text.search import search_text
+from ._version import __version__ as __version__
 
-__version__ = "0.9.0"
 __all__ = [
     "Architecture",
     "ConfigurationError",
@@ -53,8 +53,12 @@ __all__ = [
     "trials",
 ]
 
-_aliases.install()
 if _typing.TYPE_CHECKING:
     from . import nn as nn
 else:  # a type checker would accept every misspelled name
-    __getattr__ = _aliases.attribute
+
+    def __getattr__(name):
+        """Imports `actornas.nn` at its first use, because it needs PyTorch."""
+        if name != "nn":
+            raise AttributeError(f"module 'actornas' has no attribute {name!r}")
+        return _importlib.import_module("actornas.nn")

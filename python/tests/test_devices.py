@@ -14,7 +14,6 @@ from actornas._choices.space import ModelSpace
 from actornas._job import launch
 from actornas._job.copies import own_generators
 from actornas._shrink import export
-from actornas._shrink.setup import latency_share
 from actornas._supernet.flop_counter import counted
 from actornas.nn import LayerChoice
 from test_choices import prepared
@@ -53,13 +52,9 @@ class AutocastTest(unittest.TestCase):
     def test_the_latency_of_a_smaller_model_has_the_precision_of_loss(self):
         loss = in_bfloat16(lambda model, batch: F.cross_entropy(model(batch[0]), batch[1]))
         ready = shrink_case.prepare(shrink_case.trained(), loss, (shrink_case.X[:32], shrink_case.Y[:32]))
-        # The caller's device has had no autocast.
-        ready.job.timed, ready.job.learning_rate = type(ready.timed)(ready.timed.args, {}), 0.01
-        worker = ready.job.server(mock.Mock())
 
         with Products() as products:
             export.latencies([ready.original.module], ready.timed, 1)
-            worker._share(ready.job.space.shape(ready.job.space.uniform(0.5)), 0.5)
 
         self.assertEqual(products.types, {torch.bfloat16})
 
@@ -72,12 +67,6 @@ class LatencyTest(unittest.TestCase):
 
         timed = [model for call in latencies.call_args_list for model in call.args[0]]
         self.assertEqual({type(one) for model in timed for one in model.parameters()}, {nn.Parameter})
-
-    def test_a_noisy_correction_leaves_a_share_above_zero(self):
-        with mock.patch.object(export, "latencies", return_value=[2, 5]):
-            shares = [latency_share(mock.Mock(), None, None, offset) for offset in (0.1, -0.7)]
-
-        self.assertEqual(shares, [0.5, 0.1])
 
 
 class MemoryTest(unittest.TestCase):

@@ -5,6 +5,7 @@ import signal
 import sys
 import warnings
 from datetime import datetime
+from pathlib import Path
 from unittest import mock
 
 import actornas
@@ -90,6 +91,19 @@ class SearchTest(SearchCase):
         }.items():
             with self.assertRaisesRegex(actornas.ConfigurationError, message):
                 actornas.search(len, **{"space": {"n": [1, 2]}, **arguments})
+
+    def test_a_nas_of_another_version_gets_no_command(self):
+        nas = Path("other/bin/nas").absolute()
+        nas.parent.mkdir(parents=True)
+        nas.write_text('#!/bin/sh\necho "$@" >>commands; echo "nas 0.1.0 (commit abc)"\n')
+        nas.chmod(0o755)
+
+        with mock.patch.dict(os.environ, NAS_HOME="other"), self.assertRaises(actornas.SearchError) as raised:
+            actornas.search(len, {"n": [1, 2]}, evaluations=1)
+
+        for part in (f"version {actornas.__version__}", "version 0.1.0", str(nas), "NAS_HOME"):
+            self.assertIn(part, str(raised.exception))
+        self.assertEqual(Path("commands").read_text(), "--version\n")
 
     def test_a_missing_nas_is_explained(self):
         with mock.patch.dict(os.environ, NAS_HOME="."):

@@ -60,7 +60,7 @@ class StoredRunsTest(SearchCase):
 
 
 class StoredClusterShrinkTest(ClusterCase):
-    """The stored job runs `python3 -m actornas.shrink_job`, and its pickle names the modules of its release."""
+    """The stored job is a pickle that names the modules of its release."""
 
     NAME = "shrink-killed"
 
@@ -72,14 +72,19 @@ class StoredClusterShrinkTest(ClusterCase):
         path.start()
         cls.addClassCleanup(path.stop)
 
-    def test_a_node_finishes_a_stored_job_with_a_smaller_trained_model(self):
+    def test_a_stored_job_fails_and_its_repeated_call_finishes_the_search(self):
         stored, run = self.release / "shrink-core/searches" / self.NAME, self.home / "runs" / self.NAME
         nas = Path(os.environ["NAS_HOME"], "bin/nas")
 
         ended = execute(nas, "resume", "--wait", f"--core={self.cluster}", self.NAME)
 
-        errors = "".join(file.read_text() for file in run.glob("evaluations/*/stderr.txt"))
-        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr + errors)
+        self.assertEqual(ended.returncode, 5, ended.stdout + ended.stderr)
+        self.assertIn("repeat its call", ended.stdout + ended.stderr)
+
+        os.chdir(self.release)
+        ended = execute(sys.executable, "smaller_on_cluster.py", self.NAME, self.cluster)
+
+        self.assertEqual(ended.stdout, "True (5, 3)\n", ended.stderr)
         trials = actornas.load(self.NAME, cluster=self.cluster)
         self.assertEqual(trials.state, "finished")
         kept = len(history(stored))

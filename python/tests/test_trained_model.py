@@ -100,7 +100,7 @@ class TrainingTest(unittest.TestCase):
         worker = worker_of(lambda: nn.Linear(4, 1), 0 * X, 0 * X, schedule=lambda progress: 10 * progress)
         before = worker.evaluate()["output"]
 
-        worker.ask("train", steps=[{"step": 0, "rate": 2 * 0.25, "progress": 0.75, "choices": {}}])
+        worker.ask("train", steps=[{"step": 0, "rate": 2 * 0.25, "peak": 2, "progress": 0.75, "choices": {}}])
         worker.train(1, rate=0.5)
 
         self.assertAlmostEqual(worker.evaluate()["output"] - before, 2 * 7.5 + 0.5, places=4)

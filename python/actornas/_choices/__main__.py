@@ -1,4 +1,4 @@
-"""The command of a cluster's worker. Stored searches name this module."""
+"""The command of a cluster's worker."""
 
 import sys
 

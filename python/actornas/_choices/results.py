@@ -88,9 +88,6 @@ class FoundModel:
         # The model has all candidates, and its class may have no name to pickle.
         return {**vars(self), "_model": None}
 
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        vars(self).update({"kept": state["minibatches"], **state})
-
     def __repr__(self) -> str:
         return self._text(self._warnings)
 

@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from pathlib import PurePath
 from types import CodeType, FunctionType, MethodType
 
+from .user_code import nested
+
 
 def fingerprint(function: object) -> str:
     """Describes a function with its helpers and constants, in the same way in every process and notebook cell.
@@ -41,7 +43,7 @@ def fingerprint(function: object) -> str:
 
 def _read_by(function: FunctionType) -> Iterator[object]:
     """Yields the outer variables that a function reads and never assigns. Imported functions count by their name."""
-    instructions = list(_instructions(function.__code__))
+    instructions = [one for code in nested(function.__code__) for one in dis.get_instructions(code)]
     assigned = {one.argval for one in instructions if one.opname in ("STORE_GLOBAL", "STORE_DEREF")}
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
         if name not in assigned:
@@ -52,10 +54,3 @@ def _read_by(function: FunctionType) -> Iterator[object]:
         if isinstance(value, FunctionType) and value.__module__ != function.__module__:
             value = value.__qualname__
         yield value
-
-
-def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
-    yield from dis.get_instructions(code)
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _instructions(constant)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import collections
 import contextlib
+import functools
 import json
 import os
 import re
@@ -19,6 +20,7 @@ from pathlib import Path
 from typing import IO, NoReturn, TextIO
 from urllib.parse import unquote
 
+from .._version import __version__
 from . import bundled
 from .nas_warnings import NasWarnings
 from .progress import Progress
@@ -28,6 +30,7 @@ from .status_line import StatusLine, erase
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _CONSTRAINTS_MISSED = 13
+_PACKAGES = Path(__file__).resolve().parents[2]
 _AWAITED = re.compile(r"search \S+: (.+)")
 _LEFT_OUT = re.compile(r"node \S+ cannot work: ")
 # The steps of a build begin alike, but end in dots.
@@ -62,7 +65,26 @@ class ConfigurationError(SearchError, ValueError):
 
 
 def find() -> str:
-    """Returns the path of nas."""
+    """Returns the path of nas, which must have the version of this package."""
+    nas = _located()
+    # Asking takes a start of Java, and in a clone it would hide the progress of a build.
+    if Path(nas) not in (bundled.HOME / "bin/nas", _PACKAGES.parent / "nas"):
+        _require_own_version(nas)
+    return nas
+
+
+@functools.cache
+def _require_own_version(nas: str) -> None:
+    """A nas that cannot start says why at its next command."""
+    shown = subprocess.run([nas, "--version"], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if (version := re.search(r"(?m)^nas (\S+)", shown.stdout)) and version[1] != __version__:
+        raise SearchError(
+            f"The package actornas has version {__version__}, but {nas} has version {version[1]}. "
+            "Install the same version of both, or set NAS_HOME to a distribution of the package's version."
+        )
+
+
+def _located() -> str:
     given = os.environ.get("NAS_HOME")
     for home in [Path(given)] if given else [bundled.HOME, *_homes()]:
         if found := shutil.which(str(home.absolute() / "bin/nas")) or shutil.which(str(home.absolute() / "nas")):
@@ -75,10 +97,9 @@ def find() -> str:
 
 def _homes() -> Iterator[Path]:
     """Yields the folder that has this package, and the one from which pip installed it."""
-    packages = Path(__file__).resolve().parents[2]
-    if packages.name == "python":
-        yield packages.parent
-    for record in packages.glob("actornas-*.dist-info/direct_url.json"):
+    if _PACKAGES.name == "python":
+        yield _PACKAGES.parent
+    for record in _PACKAGES.glob("actornas-*.dist-info/direct_url.json"):
         origin = json.loads(record.read_bytes())
         if "dir_info" in origin:
             yield Path(unquote(origin["url"].removeprefix("file://"))).parent

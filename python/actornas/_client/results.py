@@ -50,13 +50,11 @@ class Trials(list[dict[str, Any]]):
         front: The architectures that no other one beats in all objectives.
     """
 
-    _shown: Mapping[str, Any] = MappingProxyType({})
-
     def __init__(self, shown: dict[str, Any], *, cluster: str | None = None) -> None:
         super().__init__({**row, "started": _time(row["started"])} for row in shown["trials"])
         self.folder = Path(shown["folder"])
         self.state: str = shown["state"]
-        self.doubts: list[str] = shown.get("doubts", [])
+        self.doubts: list[str] = shown["doubts"]
         self.front = [_architecture(one) for one in shown["front"]]
         self._best = _architecture(shown["best"]) if shown["best"] else None
         self._cluster = cluster
@@ -100,15 +98,11 @@ class Trials(list[dict[str, Any]]):
             storage: Where Optuna keeps the study, such as `"sqlite:///study.db"` for its dashboard.
             name: The name of the study; by default that of the run.
         """
-        if "records" not in self._shown:
-            raise SearchError(
-                "These trials were read by an earlier version. Upgrade nas, and call actornas.load again."
-            )
         rows = [{**row, "started": _time(row["started"])} for row in self._shown["trials"]]  # this list may be sorted
         return optuna_study.study(self._shown, rows, storage, name or self.folder.name)
 
-    def _repr_html_(self) -> str | None:
-        return notebook.html(self._shown) if "records" in self._shown else None
+    def _repr_html_(self) -> str:
+        return notebook.html(self._shown)
 
     def __repr__(self) -> str:
         return f"<{counted(len(self), 'trial')} in {self.folder}, {self.state}, best: {self._best}>"
@@ -159,7 +153,7 @@ def _architecture(shown: dict[str, Any]) -> Architecture:
     one = Architecture(*(copy.copy(shown[key]) for key in Architecture._fields))
     one.row = shown.get("row")
     one.standard_error = shown.get("standard_error")
-    one.texts, one.quotes = shown.get("texts", {}), shown.get("quotes", {})
+    one.texts, one.quotes = shown["texts"], shown["quotes"]
     return one
 
 

@@ -131,7 +131,7 @@ def steps_of(code: CodeType) -> list[object]:
 
 def texts_in(code: CodeType) -> list[str]:
     """Returns the string constants of a function."""
-    return [constant for one in _nested(code) for constant in one.co_consts if isinstance(constant, str)]
+    return [constant for one in nested(code) for constant in one.co_consts if isinstance(constant, str)]
 
 
 def read_by(function: FunctionType) -> Iterator[tuple[str, object]]:
@@ -144,7 +144,7 @@ def read_by(function: FunctionType) -> Iterator[tuple[str, object]]:
         with contextlib.suppress(ValueError):  # it has no value yet
             outer[name] = cell.cell_contents
     writing = _writing(function.__code__)
-    for code in _nested(function.__code__):
+    for code in nested(function.__code__):
         steps = _meaningful(code)
         for place, step in enumerate(steps):
             scope = function.__globals__ if step.opname == "LOAD_GLOBAL" else outer
@@ -193,13 +193,13 @@ class _Writing(NamedTuple):
 @functools.lru_cache(maxsize=256)
 def _writing(code: CodeType) -> _Writing:
     expressions: dict[object, list[dis.Instruction]] = {}
-    for one in _nested(code):
+    for one in nested(code):
         for step in _meaningful(one):
             if step.opname in (*_LOADS, *_ATTRIBUTES, *_STORES, *_ITEM_STORES):
                 expressions.setdefault(_start_of(step), []).append(step)
     keys = tuple(
         f"[{key.argval!r}]"
-        for one in _nested(code)
+        for one in nested(code)
         for key, step in itertools.pairwise(_meaningful(one))
         if key.opname in _CONSTANTS and step.opname in _ITEM_STORES
     )
@@ -225,8 +225,9 @@ def _meaningful(code: CodeType) -> list[dis.Instruction]:
     return [step for step in dis.get_instructions(code) if step.opname not in _WITHOUT_MEANING]
 
 
-def _nested(code: CodeType) -> Iterator[CodeType]:
-    yield code
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _nested(constant)
+def nested(code: object) -> Iterator[CodeType]:
+    """Yields some code and that of its inner functions. Any other value has none."""
+    if isinstance(code, CodeType):
+        yield code
+        for constant in code.co_consts:
+            yield from nested(constant)

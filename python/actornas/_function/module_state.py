@@ -15,6 +15,7 @@ from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
 from typing import BinaryIO
 
+from .._client.user_code import nested
 from .._runtime import torch_settings
 from .pickling import dumps, dumps_for_cluster, imported_by, is_pickled_by_value
 
@@ -77,25 +78,18 @@ def edited_files(modules: Iterable[ModuleType]) -> Iterator[str]:
         if type(loader) is not SourceFileLoader:  # others may rewrite the code, as that of pytest does
             continue
         try:
-            on_disk = set(_nested(loader.get_code(loader.name)))
+            on_disk = set(nested(loader.get_code(loader.name)))
         except (OSError, SyntaxError):
             continue  # a fresh process that needs the module fails to load it
         if any(code.co_filename == loader.path and code not in on_disk for code in functions_of(module)):
             yield loader.path
 
 
-def _nested(code: object) -> Iterator[CodeType]:
-    if isinstance(code, CodeType):
-        yield code
-        for constant in code.co_consts:
-            yield from _nested(constant)
-
-
 def functions_of(module: ModuleType) -> Iterator[CodeType]:
     for value in vars(module).copy().values():
         for member in vars(value).copy().values() if issubclass(type(value), type) else [value]:
             if type(member) is FunctionType:
-                yield from _nested(getattr(inspect.unwrap(member), "__code__", None))
+                yield from nested(getattr(inspect.unwrap(member), "__code__", None))
 
 
 class ModuleState:

@@ -19,7 +19,7 @@ from pathlib import PosixPath
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from .._aliases import ALIASES, MOVED
+from .._client.user_code import nested
 
 # Forks share larger data. Fresh processes would each have a copy.
 MOST_BYTES = 1 << 30
@@ -94,7 +94,8 @@ class Pickler(_ModulePickler):
         if kind == _CONNECTION or value is sys.modules["__main__"]:
             raise pickle.PicklingError(f"it shares a {type(value).__name__} with this process")
         if isinstance(value, CodeType):
-            self._inspect(value)
+            for code in nested(value):
+                self._inspect(code)
             return marshal.loads, (marshal.dumps(value),)  # cloudpickle drops the file, which tracebacks need
         if callable(value) and id(value) in self._main:
             self.definitions[self._main[id(value)]] = value
@@ -109,9 +110,6 @@ class Pickler(_ModulePickler):
                 self.imports.add(one.argval)
             elif one.opname == "LOAD_GLOBAL" and one.argval in ("globals", "eval", "exec"):
                 raise pickle.PicklingError(f"{code.co_name} finds variables by {one.argval}()")
-        for constant in code.co_consts:
-            if isinstance(constant, CodeType):
-                self._inspect(constant)
 
 
 def _place_of(array: Any) -> tuple[Any, ...]:
@@ -194,8 +192,6 @@ def _alone(view: Any) -> Any:
 class ClusterPickler(_ModulePickler):
     """Writes only the elements of a tensor's slice, and paths in the current folder relative to it.
 
-    It names this package's definitions by the aliases of their modules.
-
     Attributes:
         modules: those that the pickle names, or that its functions import.
         codes: the functions that it has as bytecode.
@@ -221,13 +217,6 @@ class ClusterPickler(_ModulePickler):
             self.modules.add(str(value.__name__ if isinstance(value, ModuleType) else value.__module__))
         if _is_strided_tensor(value):
             return self._reduced_tensor(value)
-        if isinstance(value, (type, FunctionType)):
-            name = value.__qualname__
-            if released := MOVED.get(f"{value.__module__}:{name}"):
-                return pkgutil.resolve_name, (f"{released}:{name}",)
-            for alias, module in ALIASES.items():
-                if value.__module__ == module and getattr(sys.modules[module], name, None) is value:
-                    return pkgutil.resolve_name, (f"{alias}:{name}",)
         return super().reducer_override(value)
 
     def _reduced_tensor(self, tensor: Any) -> Any:

@@ -1,6 +1,6 @@
 """Writes the file in which a job travels to a cluster, and sets up a node from it.
 
-The file has two pickles: a Header, which any Python reads, and the job. That of an earlier release has only the job.
+The file has a line with the version of this package, and two pickles: a Header, which any Python reads, and the job.
 """
 
 from __future__ import annotations
@@ -20,12 +20,14 @@ from .._function import module_state
 from .._function.changed_variables import changed_variables, node_arguments
 from .._function.pickling import ClusterPickler
 from .._function.surroundings import Surroundings
-from .._runtime import torch_settings
 from .._supernet.torch_tensors import worker_device
+from .._version import __version__
 from .proof import Proof, Provable
 
 if TYPE_CHECKING:
     import torch
+
+_FIRST_LINE = f"actornas {__version__}\n".encode()
 
 
 class OtherResultError(Exception):
@@ -83,6 +85,7 @@ def write(job: Provable, device: torch.device, file: Path) -> None:
         proof,
     )
     with file.open("wb") as content:
+        content.write(_FIRST_LINE)
         pickle.dump(header, content)
         ClusterPickler(content, state.places).dump(job)
 
@@ -94,10 +97,12 @@ def read(file: Path) -> tuple[Any, list[str]]:
         OtherResultError: This node cannot load the job, or has other code or another loss than the caller.
     """
     with file.open("rb") as content:
+        if content.read(len(_FIRST_LINE)) != _FIRST_LINE:
+            raise OtherResultError(
+                f"This node has actornas {__version__}, but another version has sent the job. "
+                "To continue the search, repeat its call with this version, and pass the search's name as name"
+            )
         header = pickle.load(content)
-        if not isinstance(header, Header):
-            torch_settings.apply(header.task.torch_settings or {})
-            return header, []
         if header.python not in ("", _python()):
             raise OtherResultError(
                 f"This node has Python {_python()}, but the caller has {header.python}. "

@@ -66,6 +66,7 @@ class Launch:
             known.add(f"a sample of {name}", sample)
         stem = known.stem(self._kind.function.removeprefix("search_"), stated | {"cluster": cluster})
         keys = keys | {inputs.KEY: known.text()}
+        self.fitted["run.caller"] = f"actornas.{self._kind.function}"
         if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
             self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
         try:
@@ -99,7 +100,7 @@ class Launch:
         calls = functools.partial(JobCalls, job)
         self.is_new = not (folder / "config.conf").exists()
         if self.is_new:
-            keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
+            keys = self.fitted | keys
         self._require_same_data(folder / "best", folder.name)
         try:
             # This process sees all GPUs, and the user's own .cuda() would take the first.
@@ -137,7 +138,7 @@ class Launch:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
 
     def _submit(self, cluster: str, keys: dict[str, Any], file: Path, own: Path, stem: str, recipe: str) -> Trials:
-        # The user may name another interpreter. The module tells nas its caller.
+        # The user may name another interpreter.
         python = keys.get("evaluation.command", ["python3"])
         keys["evaluation.command"] = [
             *([python] if isinstance(python, str) else python),

@@ -22,8 +22,6 @@ class Task:
     loss: Callable[[Any, Any], Any]
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
     distill: str | None
-    torch_settings: Mapping[str, Any] | None = None
-    """Those of the caller's process, in a job of an earlier release."""
 
     def numbers(self, model: Any, batch: Any) -> Numbers:
         numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}
@@ -51,7 +49,6 @@ class Data:
         }
 
 
-# The name of a run of search_model() has a hash of this code, even of a docstring. A change strands interrupted runs.
 def optimizer(parameters: Any, rate: float) -> Any:
     listed = list(parameters)
     return torch.optim.AdamW(listed, rate, weight_decay=0.05, fused=listed[0].device.type in ("cpu", "cuda"))

@@ -18,7 +18,7 @@ from .._function.calls import Calls
 from .._runtime.channel import Channel
 from .._supernet.server import Server
 from .._supernet.split import Split
-from . import job_file, stored_specs
+from . import job_file
 
 _VISIBLE = "CUDA_VISIBLE_DEVICES"
 _FORK_SECONDS = 10
@@ -86,12 +86,11 @@ def serve_file(file: str, function: str) -> None:
     if not Path(file).exists():
         sys.exit(
             f"This node lacks {file}, which was not sent with the search. "
-            f"Upgrade actornas, or call {function}() in a folder that the nodes share. "
+            f"Call {function}() in a folder that the nodes share. "
             f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
     with Channel("supernet") as channel:
-        with stored_specs.readable():
-            job, differences = job_file.read(Path(file))
+        job, differences = job_file.read(Path(file))
         server = job.server(channel)
         for one in differences:
             server.doubt(f"A node has {one}")

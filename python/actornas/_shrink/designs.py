@@ -48,7 +48,7 @@ class Designs:
                 f"The bound {bound} cannot be met. The smallest model has a share of {least:.3g} "
                 f"of the {self._job.share_name.removesuffix('_share')}. "
                 f"{self._prepared.whole() or 'Choose a larger bound.'}"
-                + (" A busy machine distorts the times, so try again on a quiet one." if self._job.timed else "")
+                + (" A busy machine distorts the times, so try again on a quiet one." if self._job.is_timed else "")
             )
 
     def sort_blocks(self) -> None:
@@ -82,7 +82,7 @@ class Designs:
         return dict(sorted(designs.items(), key=lambda design: losses[design[0]]))
 
     def _shallow(self, bound: float) -> Choices | None:
-        blocks, is_brief, is_timed = self._space.dispensable, self._job.is_brief, bool(self._job.timed)
+        blocks, is_brief, is_timed = self._space.dispensable, self._job.is_brief, self._job.is_timed
         # Each block has a fixed time, so a bound on latency has a best number of them.
         parts = len(blocks) if is_timed else _DEPTHS
         counts = sorted({math.ceil(len(blocks) * part / parts) for part in range(1, parts + 1)} - {0})

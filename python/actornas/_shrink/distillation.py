@@ -15,9 +15,6 @@ import torch
 from .._job.calls import Call
 from .._job.scoring import Scorer
 from .._job.task import Task
-from .._job.task import (
-    optimizer as optimizer,  # noqa: PLC0414 - stored pickles look for it here
-)
 from .._runtime.tensor_bytes import bytes_of
 from .._supernet import split
 from .._supernet.split import Batch
@@ -25,7 +22,7 @@ from .._supernet.totals import Numbers
 from .data import widened
 from .distance import DISTANCE, Comparison, mean_of
 from .mappings import plain_call
-from .network import Network, Variant
+from .network import Network
 from .padding import Masks, Padding
 from .tracing import Program, Step
 from .user_types import Leaf, Result
@@ -71,14 +68,14 @@ class Pass:
     streams: dict[str, torch.Tensor]
 
 
-def run(network: Network, variant: Variant, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
+def run(network: Network, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
     streams = {}
 
     def watch(step: Step, values: Mapping[str, Any]) -> None:
         if step.name in sums:
             streams[step.name] = masks.positions(step.name, values[step.name])
 
-    return Pass(call, masks, network.run(variant, call, True, masks, watch if sums else None), streams)
+    return Pass(call, masks, network.run(network.whole, call, True, masks, watch if sums else None), streams)
 
 
 class _StandIn(torch.nn.Module):
@@ -98,18 +95,11 @@ class _StandIn(torch.nn.Module):
 
 
 class Part(_StandIn):
-    """Runs a network or a variant of it on one batch, and remembers its passes."""
+    """Runs a network on one batch, and remembers its passes."""
 
-    def __init__(
-        self,
-        network: Network,
-        padding: Padding,
-        batch: Batch,
-        variant: Variant | None = None,
-        sums: Collection[str] = (),
-    ) -> None:
+    def __init__(self, network: Network, padding: Padding, batch: Batch, sums: Collection[str] = ()) -> None:
         super().__init__(network)
-        self._padding, self._batch, self._variant, self._sums = padding, batch, variant or network.whole, sums
+        self._padding, self._batch, self._sums = padding, batch, sums
         self.passes: list[Pass] = []
 
     def forward(self, *args: Any, **kwargs: Any) -> Result:
@@ -122,7 +112,7 @@ class Part(_StandIn):
         masks = self._padding.masks(call, self._batch)
         if self.passes:  # a further call may have other inputs than the batch's masks describe
             masks.are_skipped = False
-        made = run(self.network, self._variant, _for(self.network, call), masks, () if self.passes else self._sums)
+        made = run(self.network, _for(self.network, call), masks, () if self.passes else self._sums)
         self.passes.append(dataclasses.replace(made, call=call))
         return self.network.result(made.leaves)
 
@@ -164,9 +154,7 @@ class Teacher:
             own = student.passes[0]
             with torch.no_grad():
                 if own.streams or not goal.has_loss:
-                    original = run(
-                        self.network, self.network.whole, _for(self.network, own.call), own.masks, own.streams
-                    )
+                    original = run(self.network, _for(self.network, own.call), own.masks, own.streams)
                 else:
                     original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
                 target = self.outputs(original.leaves, batch)

@@ -1,4 +1,4 @@
-"""The supernet of shrink(). A cluster's worker runs it with `python -m actornas.shrink_job FILE`."""
+"""The supernet of shrink(). A cluster's worker runs it with `python -m actornas._shrink.job FILE`."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from typing import Any
 
 import torch
 
-from .._job.task import Data as Data  # noqa: PLC0414 - stored pickles look for it here
 from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.server import Server
@@ -35,9 +34,5 @@ class Job(Setup):
         return loss_of
 
 
-def main(file: str) -> None:
-    serve_file(file, "shrink")
-
-
 if __name__ == "__main__":
-    main(sys.argv[1])
+    serve_file(sys.argv[1], "shrink")

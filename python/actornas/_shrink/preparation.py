@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
-import functools
 import math
 import os
 import tempfile
@@ -107,19 +106,19 @@ def _prepare(original: Original) -> Prepared:
     call = original.call(batch)
     space.dispensable = calibration.dispensable(space.elastic, call, goal.padding.masks(call, batch))
 
-    on_host = functools.partial(Call.each, change=torch.Tensor.cpu)
     timed, timed_rows = original.timed_call()
     job = Job(
         space,
         goal.task,
         original.data,
-        on_host(example),
-        on_host(timed) if request.measure == "latency" else None,
-        None,
+        example.each(torch.Tensor.cpu),
+        goal.comparison,
+        goal.padding,
+        goal.has_loss,
+        is_timed=request.measure == "latency",
     )
     job.bounds, job.blueprint, job.rows = list(request.bounds), choice.blueprint, example_rows
     job.amounts = list(request.amounts)
-    job.comparison, job.padding, job.has_loss = goal.comparison, goal.padding, goal.has_loss
     prepared = Prepared(
         original,
         job,

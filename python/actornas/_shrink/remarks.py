@@ -172,14 +172,14 @@ def doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) ->
     job, numbers = prepared.job, model.numbers
     if job.space.elastic.loses_input(frozenset(model.skipped)):
         yield f"ignores one of its inputs, because it skips {model.skipped}. Name one of these blocks in keep."
-    if job.timed and numbers["latency_share"] > 1.05 * model.bound:
+    if job.is_timed and numbers["latency_share"] > 1.05 * model.bound:
         yield (
             f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Its estimate was too low, "
             "or the machine was busy. Try a lower bound."
         )
     elif numbers["latency_share"] > 1.2:
         yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
-    if not job.timed and (share := numbers[job.share_name]) < model.bound / 2:
+    if not job.is_timed and (share := numbers[job.share_name]) < model.bound / 2:
         yield f"has a share of only {share:.2g}, because its widths have few steps. See which channels stay whole."
     if job.has_loss and early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
         yield (

@@ -25,8 +25,7 @@ from .request import Request
 from .search_space import SIZE
 from .setup import BOUND
 
-# The module is an alias, which stored searches and older nodes have too.
-_KIND = Kind("shrink", "actornas.shrink_job")
+_KIND = Kind("shrink", "actornas._shrink.job")
 _TRIALS_PER_EPOCH = 20
 # More trials would fit the rows that all of them read, and leave less time for distillation.
 _TRIALS_PER_DECISION = 10
@@ -61,13 +60,20 @@ class Search:
 
     def run(self, starts: Mapping[float, Mapping[str, Choices]], seconds: float) -> Trials:
         """Returns when the models are distilled. A continued run keeps its own decisions and its own schedule."""
-        job, request, usual = self._job, self._request, self._usual_keys()
+        job, request = self._job, self._request
+        bounds: dict[str, Any] = {
+            "constraints": configuration.limits({job.share_name: {"max": max(job.bounds)}}),
+            "finals.bounds": list(job.bounds),
+        }
+        objectives = configuration.goals({"loss": "min", BOUND: "min"})
+        keys: dict[str, Any] = {"evaluation.kind": "supernet", "objectives": objectives}
         # A share that follows from a measured time or quality differs in each call.
-        bounds = () if request.at_least or request.amounts else ("constraints", "finals.bounds")
-        keys = {key: usual[key] for key in ("evaluation.kind", "objectives", *bounds)} | dict(request.keys)
+        if not (request.at_least or request.amounts):
+            keys |= bounds
+        keys |= request.keys
         if seconds < math.inf:
             keys["budget.time"] = timedelta(seconds=max(1, round(seconds)))
-        self.launch.fitted = usual | self._fitted_keys(starts) | self._keys_of_trials(usual["search.epochs"], starts)
+        self.launch.fitted = bounds | self._fitted_keys(starts) | self._keys_of_trials(starts)
         recipe = (
             f"with Adafactor at the rate {job.learning_rate:g}"
             if job.is_rate_relative
@@ -84,23 +90,6 @@ class Search:
             shutil.rmtree(self.launch.folder / unfinished.UNTRAINED, ignore_errors=True)
         return found
 
-    def _usual_keys(self) -> dict[str, Any]:
-        job, bounds = self._job, list(self._request.bounds)
-        original = job.space.uniform(1.0)
-        return {
-            "evaluation.kind": "supernet",
-            "objectives": configuration.goals({"loss": "min", BOUND: "min"}),
-            "constraints": configuration.limits({job.share_name: {"max": max(bounds)}}),
-            "yardstick": original,
-            "search.pretrained": True,
-            "search.controller-steps": _TRIALS_PER_EPOCH,
-            "search.epochs": min(_MOST_EPOCHS, len(bounds) + len(original) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH),
-            "search.final-samples": 1 + 6 * len(bounds),
-            "finals.bounds": bounds,
-            "finals.candidates": 4,
-            "finals.halving-share": 0.2,
-        }
-
     def _fitted_keys(self, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
         job = self._job
         designs = [
@@ -108,21 +97,21 @@ class Search:
             for own in starts.values()
             for name, choices in own.items()
         ]
-        keys = {
+        return {
+            "search.pretrained": True,
             "supernet.extract": True,
             "supernet.settings": job.stored(),
             "supernet.bound-decision": SIZE,
-            "constraints": configuration.limits({job.share_name: {"max": max(job.bounds)}}),
-            "finals.bounds": list(job.bounds),
             "yardstick": job.space.design(1.0),
             "start-with": designs,
             "search-space.decisions": configuration.decisions(job.space.decisions(job.bounds)),
             # The original and the designs are candidates. So is the best trial of each bound, and its latest proposals.
             "search.final-samples": 1 + len(designs) + len(starts) * (3 if job.has_search else 1),
+            "finals.candidates": 1 if job.is_brief else 4,
+            "finals.halving-share": 0.2,
         }
-        return keys | ({"finals.candidates": 1} if job.is_brief else {})
 
-    def _keys_of_trials(self, epochs: int, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
+    def _keys_of_trials(self, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
         """All trials form one epoch, because the workers would wait for each other at the end of each."""
         request, job = self._request, self._job
         designs, keys = sum(map(len, starts.values())), dict[str, Any]()
@@ -137,8 +126,10 @@ class Search:
             keys["policy.ordered"] = True
         if strategy == "enas-memory" and not any(key.startswith("memory-buffer.") for key in request.keys):
             keys |= {f"memory-buffer.{key}": value for key, value in _REMEMBERED.items()}
+        epochs = len(request.bounds) + len(job.space.uniform(1.0)) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH
+        epochs = min(_MOST_EPOCHS, epochs)
         if request.keys.keys() & {"search.epochs", "search.controller-steps"}:
-            return keys
+            return keys | {"search.epochs": epochs, "search.controller-steps": _TRIALS_PER_EPOCH}
         patience = max(_LEAST_PATIENCE, _PATIENCE_PER_DECISION * len(job.space.decisions(())))
         steps = designs + epochs * _TRIALS_PER_EPOCH
         return keys | {"search.epochs": 1, "search.controller-steps": steps, "budget.patience": patience}

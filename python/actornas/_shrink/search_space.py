@@ -40,9 +40,6 @@ class Measured:
     limits: Mapping[str, float] = dataclasses.field(default_factory=dict)
 
 
-_NOTHING_MEASURED = Measured()
-
-
 @dataclasses.dataclass
 class Space:
     """Translates choices.
@@ -63,7 +60,7 @@ class Space:
     ties: Sequence[Sequence[str]] = ()
     multiple_of: int | None = None
     fixed: float = 0
-    measured: Measured = _NOTHING_MEASURED
+    measured: Measured = dataclasses.field(default_factory=Measured)
 
     def note(self, **facts: Any) -> None:
         self.measured = dataclasses.replace(self.measured, **facts)

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import dataclasses
 import functools
 import os
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable
 from typing import Any
 
 import torch
@@ -15,17 +14,16 @@ from .._job.server import JobServer
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.split import Batch
-from .._supernet.torch_tensors import to_device, worker_device
+from .._supernet.torch_tensors import worker_device
 from .._supernet.totals import Numbers
 from . import distillation, export
 from .data import spread
 from .distillation import Judge, Part, Teacher
 from .elastic import Shape
-from .network import Network, Variant
+from .network import Network
 from .repair import Known
 from .search_space import SIZE
-from .setup import BOUND, Setup, latency_share
-from .tracing import call_of
+from .setup import BOUND, Setup
 from .user_types import Result
 
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
@@ -34,36 +32,31 @@ _KNOWN_BYTES = 1 << 28
 
 
 class ShrinkServer(JobServer):
-    """Holds one small model at a time. The weights are fixed, so all trials read the same batches and compare better.
-
-    A stored run without `supernet.extract` has saved whole tensors. Its models are slices of those.
-    """
+    """Holds one small model at a time. All trials read the same batches, so that they compare better."""
 
     def __init__(self, channel: Channel, job: Setup) -> None:
         self._job, self._own_space = job, job.space
         self._elastic = job.space.elastic
         self._device = job.device or worker_device()
         self._teacher = Teacher(self._elastic.program, job.goal, self._device)
-        self._slices = False
         self._known = Known()
         self._held: Shape | None = None
         self._is_untrained = True
-        self._latest: tuple[Choices, Shape, Variant | None] | None = None
-        self._shares: dict[str, float] = {}
+        self._latest: tuple[Choices, Shape] | None = None
         self._untrained: dict[str, Numbers] = {}
         self._scorer, self._fingerprints = Judge(self._teacher, self._progress), job.data.fingerprints
         recipe = Recipe(
             model=self._model,
-            optimizer=self._optimizer,
+            optimizer=lambda parameters: job.optimizer(parameters, job.learning_rate),
             loss=None,
             step=self._step,
-            evaluate=lambda network, choices, batch: self._scorer.of_batch(self._part(network, choices, batch), batch),
+            evaluate=lambda network, choices, batch: self._numbers_of(network, batch),
             extract=None,
             batch_size=job.data.batch_size,
             eval_batch_size=job.data.batch_size,
             calibration_batches=_IN_RESULTS,
             max_gradient_norm=None if job.has_loss else 1.0,
-            evaluate_saved=lambda saved, batch: self._scorer.of_batch(Part(saved, job.padding, batch), batch),
+            evaluate_saved=self._numbers_of,
             save=self._save,
             save_weights=self._write,
             device=self._device,
@@ -73,65 +66,50 @@ class ShrinkServer(JobServer):
     # ---- the model
 
     def _reset(self, seed: int) -> dict[str, Any]:
-        self._slices, self._latest = not self._request.get("extract"), None
+        self._latest = None
         self._job = self._job.restored(self._request.get("settings"))
         self._known = Known(_KNOWN_BYTES if self._job.has_search and not self.choices else 0)
-        self._held = self._meaning(self.choices)[0] if self.choices else None
-        answer = super()._reset(seed)
-        return answer if self._slices else {**answer, "facts": {**self._facts, "original": self._job.layout}}
+        self._held = self._shape(self.choices) if self.choices else None
+        return super()._reset(seed) | {"facts": {**self._facts, "original": self._job.layout}}
 
     def _model(self) -> torch.nn.Module:
-        self._is_untrained = not self._slices
-        if self._slices:
-            return Network(self._elastic.reordered(self._job.repair.orders))
-        return (
-            self._job.student(self._teacher.network, self._held, known=self._known)
-            if self._held
-            else torch.nn.Linear(1, 1)
-        )
-
-    def _optimizer(self, parameters: Iterable[torch.nn.Parameter]) -> Any:
-        job = self._job
-        if self._slices and job.is_rate_relative:  # the stored state is that of AdamW
-            return distillation.optimizer(
-                parameters, job.learning_rate * distillation.typical_size(self._elastic.program)
-            )
-        return job.optimizer(parameters, job.learning_rate)
+        self._is_untrained = True
+        if self._held is None:
+            return torch.nn.Linear(1, 1)
+        return self._job.student(self._teacher.network, self._held, known=self._known)
 
     def _receive(self, name: str, size: int) -> None:
         self._is_untrained = False
         super()._receive(name, size)
 
-    def _meaning(self, choices: Choices) -> tuple[Shape, Variant | None]:
+    def _shape(self, choices: Choices) -> Shape:
         if self._latest is None or self._latest[0] != choices:
-            shape = self._job.space.shape(choices)
-            self._latest = choices, shape, self._elastic.variant(shape) if self._slices else None
-        return self._latest[1:]
-
-    def _part(self, network: Network, choices: Choices, batch: Batch, sums: Collection[str] = ()) -> Part:
-        return Part(network, self._job.padding, batch, self._meaning(choices)[1], sums)
+            self._latest = choices, self._job.space.shape(choices)
+        return self._latest[1]
 
     # ---- training
 
     def _step(self, network: Network, choices: Choices, batch: Batch, optimizer: torch.optim.Optimizer) -> Result:
         self._is_untrained = False
         optimizer.param_groups[0]["lr"] *= self._job.rate_factor(choices[SIZE])
-        # The streams of slices have another order than the teacher's.
-        sums = () if self._slices else self._job.sums(self._meaning(choices)[0], distillation.steps_of(optimizer))
-        return self._teacher.step(self._part(network, choices, batch, sums), batch, optimizer)
+        sums = self._job.sums(self._shape(choices), distillation.steps_of(optimizer))
+        return self._teacher.step(Part(network, self._job.padding, batch, sums), batch, optimizer)
 
     # ---- measuring
 
+    def _numbers_of(self, network: Network, batch: Batch) -> Any:
+        return self._scorer.of_batch(Part(network, self._job.padding, batch), batch)
+
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         """The repair has corrected the statistics, unless the stream has changed."""
-        shape = self._meaning(choices)[0]
+        shape = self._shape(choices)
         is_repaired = self._is_untrained and not shape.skipped and not self._job.space.cuts_stream(shape)
-        if is_repaired or (self._job.fixes_statistics(shape) and not self._slices):
+        if is_repaired or self._job.fixes_statistics(shape):
             return 0
         return _IN_TRIALS if is_trial else _IN_RESULTS
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        job, shape = self._job, self._meaning(choices)[0]
+        job, shape = self._job, self._shape(choices)
         is_original = choices[SIZE] == 1 and shape == self._elastic.full()
         key = repr((shape.widths, sorted(shape.skipped), batch is None or self._trial_reads_all))
         is_known = self._is_untrained and key in self._untrained
@@ -141,7 +119,7 @@ class ShrinkServer(JobServer):
         elif is_known and "folder" not in self._request:
             numbers = self._untrained[key]
         else:
-            if not self._slices and shape != self._held:
+            if shape != self._held:
                 self._held = shape
                 self._replace_model()
             with self._evaluating(choices, is_trial=batch is not None):
@@ -165,32 +143,16 @@ class ShrinkServer(JobServer):
         return self._numbers(evaluate, data, jobs if batch is None else spread(jobs, self._job.trial_batches))
 
     def _share(self, shape: Shape, size: float) -> float:
-        """The caller has measured the latency of each layer. Only the trials of a stored job measure their own."""
-        job = self._job
-        if job.timed is None:
-            return job.space.share(shape)
-        if job.space.measured.times:
-            return size * (job.space.share(shape) / job.space.limit(size))
-        if self._own_space.measured.times:  # it continues a run whose sizes are shares of the FLOPs
-            return self._own_space.share(shape)
-        key = repr((shape.widths, sorted(shape.skipped)))
-        if key not in self._shares:
-            call = dataclasses.replace(job.timed.each(lambda tensor: tensor.to(self._device)), autocast=self._autocast)
-            self._shares[key] = latency_share(
-                self._teacher.network, self._elastic.variant(shape), call, job.latency_offset
-            )
-        return self._shares[key]
-
-    @functools.cached_property
-    def _autocast(self) -> tuple[tuple[str, torch.dtype], ...]:
-        """The loss may choose its precision by the device, and the caller's may be of another kind."""
-        [batch] = self._splits["train"].minibatches(0, [0], self._job.data.batch_size)
-        return call_of(self._teacher.network, self._job.task.loss, to_device(batch, self._device)).autocast
+        """The caller has measured the latency of each layer, so no trial measures it."""
+        space = self._job.space
+        if space.measured.times:
+            return size * (space.share(shape) / space.limit(size))
+        return self._own_space.share(shape)  # this call has the times that a stored run may lack
 
     # ---- files
 
     def _write(self, network: Network, choices: Choices, folder: str) -> Network:
-        return self._job.write(network.part(self._meaning(choices)[1] or network.whole), choices, folder)
+        return self._job.write(network.part(network.whole), choices, folder)
 
     def _save(self, network: Network, choices: Choices, folder: str) -> Network:
         """Returns a network with the written tensors. The preparation has shown that a graph computes the same."""

@@ -15,15 +15,15 @@ import torch
 
 from .._job.calls import Call
 from .._job.folder import CONSTANTS, LAYERS
-from .._job.task import Data, Task
+from .._job.task import Data, Task, optimizer
 from .._runtime.tensor_bytes import bytes_of
 from .._supernet.recipe import Choices
 from .._supernet.weights_file import FILE, write_weights
-from . import blueprints, distillation, export
-from .distance import Comparison, Output
+from . import blueprints
+from .distance import Comparison
 from .distillation import Goal
 from .elastic import Shape
-from .network import Network, Variant
+from .network import Network
 from .padding import Padding
 from .repair import Known, Repair
 from .search_space import SIZE, Space
@@ -33,11 +33,6 @@ BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""
 # A step changes few rows of a larger table of embeddings, but its optimizer would take the time for all.
 _MOST_TRAINED_TABLE = 1_000_000
-# A stored job has neither, and finds these in its class.
-_NO_PADDING, _SLICING = Padding(), Repair()
-_LATENCY_ROUNDS = 7
-# The correction is measured too. On a busy machine, it could make a model seem to take no time.
-_LEAST_CORRECTED = 0.25
 
 
 @dataclasses.dataclass
@@ -46,14 +41,13 @@ class Setup:
 
     Attributes:
         example: a call of the model, on the CPU.
-        timed: the call whose latency is bounded, if it is.
+        is_timed: whether the bounds are on latency.
         device: replaces the worker's device.
         rate_size: the size that the learning rate suits. None if it is the user's, and so the same for all.
         blueprint: how the user's module changes. None if the results are only graphs.
         original: the original's numbers and the shapes of its tensors, for layers.json.
         layers: the tensor and the dimension that have the width of each layer.
         rows: the rows of `example`.
-        comparison: None in a stored job, which compares the first output.
         is_brief: whether the training has few steps.
         is_rate_relative: whether Adafactor trains, whose rate is a share of each tensor's size. Otherwise AdamW does.
         trial_batches: the batches of valid that a trial reads.
@@ -61,27 +55,25 @@ class Setup:
         at_least: the numbers that the user wants, if there is no bound.
         added: the parameters that the factors of tables have beyond the tables themselves.
         amounts: the bounds as the user has given them, if they were no shares.
-        latency_offset: corrects the times that the trials of a stored job measure.
     """
 
     space: Space
     task: Task
     data: Data
     example: Call
-    timed: Call | None
-    device: torch.device | None
+    comparison: Comparison
+    padding: Padding
+    has_loss: bool
+    is_timed: bool
+    device: torch.device | None = None
     bounds: Sequence[float] = ()
     learning_rate: float = 0.0
     rate_size: float | None = None
-    latency_offset: float = 0.0
     blueprint: blueprints.Blueprint | None = None
     original: Mapping[str, Any] | None = None
     layers: Mapping[str, tuple[str, int]] | None = None
     rows: int = 1
-    comparison: Comparison | None = None
-    padding: Padding = _NO_PADDING
-    has_loss: bool = True
-    repair: Repair = _SLICING
+    repair: Repair = dataclasses.field(default_factory=Repair)
     is_brief: bool = False
     is_rate_relative: bool = False
     trial_batches: int = 1
@@ -102,8 +94,7 @@ class Setup:
 
     @property
     def goal(self) -> Goal:
-        first = Comparison([Output(None, self.task.distill)] if self.task.distill else [])
-        return Goal(self.task, self.comparison or first, self.padding, self.has_loss)
+        return Goal(self.task, self.comparison, self.padding, self.has_loss)
 
     @property
     def layout(self) -> str:
@@ -113,7 +104,7 @@ class Setup:
 
     @property
     def share_name(self) -> str:
-        return f"{'latency' if self.timed else self.space.measure}_share"
+        return f"{'latency' if self.is_timed else self.space.measure}_share"
 
     def student(self, whole: Network, shape: Shape, space: Space | None = None, known: Known | None = None) -> Network:
         """Returns the repaired model of an architecture, ready to train."""
@@ -141,11 +132,7 @@ class Setup:
         return student
 
     def optimizer(self, parameters: Iterable[torch.nn.Parameter], rate: float) -> torch.optim.Optimizer:
-        return (
-            torch.optim.Adafactor(parameters, rate)
-            if self.is_rate_relative
-            else distillation.optimizer(parameters, rate)
-        )
+        return torch.optim.Adafactor(parameters, rate) if self.is_rate_relative else optimizer(parameters, rate)
 
     def rate_factor(self, size: float) -> float:
         """A smaller model has more to learn again."""
@@ -197,9 +184,3 @@ class Setup:
                 "original": self.original,
             }
         return described | ({"module": blueprints.recipe(self.blueprint, shape)} if self.blueprint else {})
-
-
-def latency_share(whole: Network, variant: Variant, call: Call, offset: float) -> float:
-    """Returns the measured time of a variant, as a share of the whole network's, with the job's correction."""
-    part, original = export.latencies([whole.extract(variant), whole], call, _LATENCY_ROUNDS)
-    return max(part / original + offset, _LEAST_CORRECTED * part / original)

@@ -121,7 +121,7 @@ def try_designs(prepared: Prepared, plan: Plan) -> tuple[dict[float, dict[str, C
         _choose_bounds(prepared, plan, designs)
 
     def within(bound: float) -> dict[str, Choices]:
-        if job.timed:
+        if job.is_timed:
             return prepared.timer.corrected(bound, lambda size: designs.best_first(designs.within(size)))
         return designs.within(bound)
 
@@ -179,7 +179,7 @@ def _gain_of_unequal_layers(
 ) -> list[str]:
     """Compares the simple designs of a model of transformers with those that need no equal layers."""
     inner = prepared.free.without_streams()
-    if not remarks.has_equal_layers(prepared) or prepared.job.timed or inner.share(inner.narrowest(())) > bound:
+    if not remarks.has_equal_layers(prepared) or prepared.job.is_timed or inner.share(inner.narrowest(())) > bound:
         return []
     name = DISTANCE if prepared.job.goal.comparison.outputs else "loss"
     inner.note(sensitivities=inner.sensitivities(bound, prepared.job.repair.harms))

@@ -293,8 +293,7 @@ class Server:
         """The user's schedule replaces the linear fall."""
         if self._recipe.schedule is None or "progress" not in step:
             return float(step["rate"])
-        peak = step["peak"] if "peak" in step else step["rate"] / (1 - step["progress"])  # an older nas sends none
-        return float(peak * self._recipe.schedule(step["progress"]))
+        return float(step["peak"] * self._recipe.schedule(step["progress"]))
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         with self._evaluating(choices, is_trial=batch is not None):

@@ -58,7 +58,7 @@ def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
 
 
 def _version(root: Path) -> str:
-    source = (root / "python/actornas/__init__.py").read_text(encoding="utf-8")
+    source = (root / "python/actornas/_version.py").read_text(encoding="utf-8")
     return str(re.findall(r'__version__ = "(.+)"', source)[0])
 
 

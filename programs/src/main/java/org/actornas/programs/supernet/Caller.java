@@ -6,7 +6,7 @@ import java.util.List;
 public enum Caller {
   NONE("none", ""),
   SEARCH_MODEL("actornas.search_model", "actornas._choices"),
-  SHRINK("actornas.shrink", "actornas.shrink_job");
+  SHRINK("actornas.shrink", "actornas._shrink.job");
 
   private final String function;
   private final String module;

@@ -109,7 +109,7 @@ class ShrinkTablesTest {
     assertThat(
             Stream.of(
                     List.of("sh", "-c", relay.formatted("shrink")),
-                    List.of("python3", "-m", "actornas.shrink_job", "job.pickle"),
+                    List.of("python3", "-m", "actornas._shrink.job", "job.pickle"),
                     List.of("sh", "-c", relay.formatted("search_model")),
                     List.of("python3", "-m", "actornas._choices", "job.pickle"),
                     List.of("python3", "shrink.py"))
