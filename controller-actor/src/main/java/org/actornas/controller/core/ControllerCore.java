@@ -80,14 +80,14 @@ public final class ControllerCore<W> {
   private boolean isPaused;
   private boolean isBudgetLogged;
 
-  private Stage stage = Stage.SEARCHING;
+  private State state = State.SEARCHING;
   private long now;
 
   /** The time of the tick that was last asked for, until the next one arrives. */
   private OptionalLong alarm = OptionalLong.empty();
 
   /** Whether the search has ended, and whether its final state is saved. */
-  private enum Stage {
+  private enum State {
     SEARCHING,
     /** The search is over, but its final state is not saved. */
     OVER,
@@ -236,7 +236,7 @@ public final class ControllerCore<W> {
    */
   public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
     this.now = now;
-    Optional<Report> failed = schedule.suspectFailure(outcome);
+    Optional<Report> failed = schedule.loop().suspectFailure(outcome);
     if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
       proceed();
       return;
@@ -261,7 +261,7 @@ public final class ControllerCore<W> {
   }
 
   private void endRoundIfOver() {
-    List<TaskResult> results = stage == Stage.SEARCHING ? scaling.endRoundIfOver(now) : List.of();
+    List<TaskResult> results = state == State.SEARCHING ? scaling.endRoundIfOver(now) : List.of();
     if (!results.isEmpty()) {
       actions.add(new ControllerAction.MergeRound<>());
       results.forEach(this::count);
@@ -282,7 +282,7 @@ public final class ControllerCore<W> {
     Report converted = units.converted(report);
     // A trial whose unit cannot be compared runs on. Its result ends the search.
     if (!converted.endsSearch()
-        && !schedule.goesOn(lease.taskId(), workerId, rung, converted.reward())) {
+        && !schedule.loop().goesOn(lease.taskId(), workerId, rung, converted.reward())) {
       actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.StopEvaluation(lease)));
     }
   }
@@ -326,7 +326,7 @@ public final class ControllerCore<W> {
     this.now = now;
     alarm = OptionalLong.empty();
     desk.checkDeadlines(now);
-    if (budget.has(Budget.Part.TIME) && stage == Stage.SEARCHING && desk.busyCount() > 0) {
+    if (budget.has(Budget.Part.TIME) && state == State.SEARCHING && desk.busyCount() > 0) {
       checkpoints.changed(); // the time of a long trial must survive a crash
     }
     reviewCheckpoints();
@@ -343,13 +343,13 @@ public final class ControllerCore<W> {
     List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
     switch (asked.purpose()) {
       case TRAINING -> {
-        if (schedule.admits(asked)) { // a stale step may have made this epoch the last
+        if (schedule.loop().admits(asked)) { // a stale step may have made this epoch the last
           happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
         }
       }
       case STEP -> {
         reviewBudget(); // it may have been reached while the strategy was busy
-        if (schedule.admits(asked)) {
+        if (schedule.loop().admits(asked)) {
           happened(
               new SearchEvent.StepSampled(
                   policyVersion,
@@ -407,7 +407,7 @@ public final class ControllerCore<W> {
   public void onProposalFailed(String reason, long now) {
     this.now = now;
     var _ = requests.close(Next.Sample.class);
-    if (stage == Stage.SEARCHING) {
+    if (state == State.SEARCHING) {
       end(new SearchEnd.Failed(reason), true);
     }
     saveIfDue();
@@ -419,7 +419,7 @@ public final class ControllerCore<W> {
   public void onSaved(long now) {
     this.now = now;
     checkpoints.succeeded();
-    if (stage == Stage.SAVING_END) {
+    if (state == State.SAVING_END) {
       finish();
     }
     saveEnded();
@@ -429,15 +429,15 @@ public final class ControllerCore<W> {
   public void onNotSaved(String reason, long now) {
     this.now = now;
     checkpoints.failed(reason, now);
-    if (stage == Stage.SAVING_END) {
-      stage = Stage.FINISHED;
+    if (state == State.SAVING_END) {
+      state = State.FINISHED;
       actions.add(new ControllerAction.Break<>("its end cannot be saved: " + reason));
     }
     saveEnded();
   }
 
   private void saveEnded() {
-    if (stage == Stage.FAILING) {
+    if (state == State.FAILING) {
       finish();
     }
     reviewCheckpoints();
@@ -454,17 +454,17 @@ public final class ControllerCore<W> {
   }
 
   private void saveIfDue() {
-    if (requests.isOpen() || stage == Stage.FINISHED || !checkpoints.isDue(now)) {
+    if (requests.isOpen() || state == State.FINISHED || !checkpoints.isDue(now)) {
       return;
     }
     checkpoints.begin(now);
-    if (stage == Stage.OVER) {
-      stage = Stage.SAVING_END;
+    if (state == State.OVER) {
+      state = State.SAVING_END;
     }
     actions.add(
         new ControllerAction.Save<>(
             schedule.snapshot().after(effort.lasting(clock.spent(now))),
-            stage == Stage.SAVING_END));
+            state == State.SAVING_END));
   }
 
   // ---- users
@@ -497,7 +497,7 @@ public final class ControllerCore<W> {
   /** Ends the search early and keeps its best result so far. */
   public void onStop(String reason, long now) {
     this.now = now;
-    if (stage == Stage.SEARCHING) {
+    if (state == State.SEARCHING) {
       log.searchStopped(schedule, reason);
       end(schedule.stopped(reason));
       saveIfDue();
@@ -520,7 +520,7 @@ public final class ControllerCore<W> {
   }
 
   private Advice advice() {
-    return stage == Stage.SEARCHING && !isPaused ? scaling.advice() : Advice.NONE;
+    return state == State.SEARCHING && !isPaused ? scaling.advice() : Advice.NONE;
   }
 
   /** The one source of the progress, the best value and the time left that users see. */
@@ -536,7 +536,7 @@ public final class ControllerCore<W> {
   }
 
   private double remainingNanos(Standing standing) {
-    if (stage != Stage.SEARCHING) {
+    if (state != State.SEARCHING) {
       return 0;
     }
     if (desk.isPaused() || desk.workerCount() == 0) {
@@ -554,7 +554,7 @@ public final class ControllerCore<W> {
 
   /** The progress for the run's folder; empty if the search is over. */
   public Optional<RunProgress> progress(long now) {
-    return stage == Stage.SEARCHING
+    return state == State.SEARCHING
         ? Optional.of(
             RunProgress.of(status(now).standing(), effort.lasting(clock.spent(now)).time()))
         : Optional.empty();
@@ -615,6 +615,7 @@ public final class ControllerCore<W> {
   private void begin(Task task) {
     String source = task instanceof Task.Scoring ? Trial.Origin.TRIAL : Trial.Origin.GIVEN;
     schedule
+        .loop()
         .knownOutcome(task)
         .ifPresentOrElse(
             known -> happened(SearchEvent.ofResult(task, source, known)), () -> desk.add(task));
@@ -633,7 +634,7 @@ public final class ControllerCore<W> {
     if (!budget.parts().isEmpty()) { // a search that is paused or waits for workers spends nothing
       clock.hold(desk.workerCount() == 0 || (desk.isPaused() && desk.busyCount() == 0), now);
     }
-    if (stage != Stage.SEARCHING || desk.isPaused()) {
+    if (state != State.SEARCHING || desk.isPaused()) {
       scaling.rest(now);
       epochTime.observe(0, 0, now);
     } else {
@@ -643,7 +644,7 @@ public final class ControllerCore<W> {
         log.searchProgress(standing(), schedule.round(), desk.workerCount(), advice());
       }
     }
-    if (stage == Stage.SEARCHING) {
+    if (state == State.SEARCHING) {
       LongStream.concat(scaling.roundDeadline().stream(), desk.nextChance(now).stream())
           .min()
           .ifPresent(this::wakeAt);
@@ -658,7 +659,7 @@ public final class ControllerCore<W> {
   }
 
   private void reviewBudget() {
-    if (budget.parts().isEmpty() || stage != Stage.SEARCHING) {
+    if (budget.parts().isEmpty() || state != State.SEARCHING) {
       return;
     }
     Optional<Budget.Part> reached =
@@ -670,8 +671,8 @@ public final class ControllerCore<W> {
   }
 
   private void askPolicy() {
-    schedule.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
-    while (stage == Stage.SEARCHING && !requests.isOpen()) {
+    schedule.loop().hopeless().filter(any -> state == State.SEARCHING).ifPresent(this::end);
+    while (state == State.SEARCHING && !requests.isOpen()) {
       reviewBudget();
       if (clock.enter(schedule.phase(), now)) {
         log.phaseStarted(schedule.epoch(), schedule.phase());
@@ -722,7 +723,7 @@ public final class ControllerCore<W> {
   }
 
   private void fail(String reason) {
-    if (stage == Stage.SEARCHING) {
+    if (state == State.SEARCHING) {
       end(new SearchEnd.Failed(reason));
     }
   }
@@ -736,21 +737,21 @@ public final class ControllerCore<W> {
   }
 
   private void end(SearchEnd how, boolean saves) {
-    stage = Stage.OVER;
+    state = State.OVER;
     desk.close();
     actions.add(
         new ControllerAction.End<>(how, progress.epochsDone(), effort.lasting(clock.spent(now))));
     if (saves) {
       checkpoints.request();
     } else if (checkpoints.isSaving()) {
-      stage = Stage.FAILING; // whoever hears of the end may copy or resume the folder at once
+      state = State.FAILING; // whoever hears of the end may copy or resume the folder at once
     } else {
       finish();
     }
   }
 
   private void finish() {
-    stage = Stage.FINISHED;
+    state = State.FINISHED;
     actions.add(new ControllerAction.Finish<>());
   }
 }

@@ -6,8 +6,6 @@ import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchSchedule;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
-import org.actornas.controller.schedule.TrialSchedule;
 import org.actornas.controller.task.Subject;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -41,9 +39,7 @@ public record ControllerSettings(
 
   /** Creates the schedule of a new search. */
   public SearchSchedule newSchedule(ScheduleLog log) {
-    return search.usesSharedWeights()
-        ? new SharedWeightsSchedule(search, usesMemory, rewardEntropyWeight, subject, distinct, log)
-        : new TrialSchedule(search, usesMemory, rewardEntropyWeight, subject, distinct, log);
+    return new SearchSchedule(search, usesMemory, rewardEntropyWeight, subject, distinct, log);
   }
 
   /** How often the controller checks leases and checkpoints. */

@@ -27,7 +27,7 @@ final class StrategyRequests<W> {
   ControllerAction<W> open(Next next, SearchSchedule schedule) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
-      Next.Guidance guidance = schedule.guidance(sample);
+      Next.Guidance guidance = schedule.loop().guidance(sample);
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),

@@ -5,33 +5,57 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.actornas.controller.task.Effects;
+import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Stage;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Finds the result of a search: the best of the final candidates on the validation split. The
  * candidates in a task compete in a race, so that the worker can drop bad ones early.
  */
-public final class Derivation {
-  private final int raceSize;
+public final class Derivation implements Stage {
+  private final SearchSettings.Candidates settings;
+  private final Supplier<Next> request;
   private final Map<Long, Task.Scoring> open = new LinkedHashMap<>();
   private final List<Trial> scored = new ArrayList<>();
   private Optional<SearchEvent.CandidatesSampled> candidates = Optional.empty();
   private long firstTask;
 
   /**
-   * @param raceSize the number of candidates in one task
+   * @param request asks the strategy for the candidates
    */
-  Derivation(int raceSize) {
-    this.raceSize = raceSize;
+  public Derivation(SearchSettings.Candidates settings, Supplier<Next> request) {
+    this.settings = settings;
+    this.request = request;
   }
 
-  /** Whether the candidates have been sampled. */
-  boolean isPlanned() {
-    return candidates.isPresent();
+  @Override
+  public Phase firstPhase() {
+    return Phase.DERIVATION;
+  }
+
+  @Override
+  public Next next(BooleanSupplier lacksTasks) {
+    return candidates.isEmpty() ? request.get() : new Next.Wait();
+  }
+
+  @Override
+  public Optional<Effects> apply(SearchEvent event, int epoch, long first) {
+    return switch (event) {
+      case SearchEvent.CandidatesSampled sampled when candidates.isEmpty() && !isDone() ->
+          Optional.of(Effects.ofTasks(plan(sampled, first)));
+      case SearchEvent.CandidatesScored race when open.containsKey(race.taskId()) ->
+          Optional.of(Effects.ofHistory(finish(epoch, race), List.of()));
+      default -> Optional.empty();
+    };
   }
 
   /**
@@ -39,21 +63,18 @@ public final class Derivation {
    *
    * @param first the number of the first task
    */
-  List<Task.Scoring> plan(SearchEvent.CandidatesSampled drawn, long first) {
+  private List<Task.Scoring> plan(SearchEvent.CandidatesSampled drawn, long first) {
     candidates = Optional.of(drawn);
     firstTask = first;
     List<Architecture> cells = drawn.architectures();
     long id = first;
-    for (int from = 0; from < cells.size(); from += raceSize) {
-      List<Architecture> race = cells.subList(from, Math.min(from + raceSize, cells.size()));
+    for (int from = 0; from < cells.size(); from += settings.raceSize()) {
+      List<Architecture> race =
+          cells.subList(from, Math.min(from + settings.raceSize(), cells.size()));
       open.put(id, new Task.Scoring(id, race, drawn.policyVersion()));
       id++;
     }
     return openTasks();
-  }
-
-  boolean isOpen(long taskId) {
-    return open.containsKey(taskId);
   }
 
   /**
@@ -61,10 +82,10 @@ public final class Derivation {
    *
    * @param epoch the last epoch of the search
    */
-  List<Trial> finish(int epoch, SearchEvent.CandidatesScored event) {
+  private List<Trial> finish(int epoch, SearchEvent.CandidatesScored event) {
     open.remove(event.taskId());
     SearchEvent.CandidatesSampled drawn = candidates.orElseThrow();
-    int first = (int) (event.taskId() - firstTask) * raceSize;
+    int first = (int) (event.taskId() - firstTask) * settings.raceSize();
     List<Trial> lines = new ArrayList<>();
     for (int i = 0; i < event.outcome().size(); i++) {
       int candidate = first + i;
@@ -83,17 +104,34 @@ public final class Derivation {
     return lines;
   }
 
-  boolean isDone() {
-    return isPlanned() && open.isEmpty();
+  @Override
+  public boolean isDone() {
+    return settings.count() == 0 || (candidates.isPresent() && open.isEmpty());
   }
 
-  /** The tasks that are not done, in the order of planning. */
-  List<Task.Scoring> openTasks() {
+  @Override
+  public Count count() {
+    return new Count(scored.size(), settings.count());
+  }
+
+  public int racesLeft() {
+    return isDone() ? 0 : (settings.count() - scored.size() - 1) / settings.raceSize() + 1;
+  }
+
+  /** The passes over the validation split that the remaining races take. */
+  public double passesLeft() {
+    return isDone()
+        ? 0
+        : (double) settings.passes() * (settings.count() - scored.size()) / settings.count();
+  }
+
+  @Override
+  public List<Task.Scoring> openTasks() {
     return List.copyOf(open.values());
   }
 
-  /** The scored candidates, in the order of the history. */
-  List<Trial> scored() {
+  @Override
+  public List<Trial> candidates() {
     return List.copyOf(scored);
   }
 
@@ -107,14 +145,14 @@ public final class Derivation {
   public record Snapshot(
       Optional<SearchEvent.CandidatesSampled> candidates, long firstTask, List<Trial> scored) {}
 
-  Snapshot snapshot() {
-    return new Snapshot(candidates, firstTask, scored());
+  public Snapshot snapshot() {
+    return new Snapshot(candidates, firstTask, candidates());
   }
 
-  void restore(Snapshot snapshot) {
+  public void restore(Snapshot snapshot) {
     snapshot.candidates().ifPresent(drawn -> plan(drawn, snapshot.firstTask()));
     for (Trial line : snapshot.scored()) {
-      open.remove(firstTask + line.step() / raceSize);
+      open.remove(firstTask + line.step() / settings.raceSize());
       scored.add(line);
     }
   }

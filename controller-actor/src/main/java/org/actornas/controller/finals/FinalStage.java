@@ -3,47 +3,42 @@ package org.actornas.controller.finals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
-import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SearchEvent;
-import org.actornas.controller.task.StartingPoint;
+import org.actornas.controller.task.Stage;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
 
 /**
  * The last stage of a search, which trains the model that the user gets. It owns the leases, their
  * deadlines, the restart of a model that has diverged, and the leading model. A {@link
- * StageSchedule} says what trains next: the {@link Finals} among several models, or the {@link
+ * RoundPlanner} says what trains next: the {@link Finals} among several models, or the {@link
  * WinnerTraining} of one.
  *
  * <p>A round ends when all its models have reached its goal, so the order of their results does not
  * matter. Times are in seconds.
  */
-public final class FinalStage {
+public final class FinalStage implements Stage {
   /** Marks the settings of a search's identity that are fixed only during this stage. */
   public static final String SETTING = "the finals' ";
-
-  // The part of a budget of time for the epochs, by what follows them.
-  private static final int PERCENT_BEFORE_WINNER = 12;
-  private static final int PERCENT_BEFORE_FINALS = 25;
-  private static final int PERCENT_BEFORE_DERIVATION = 85;
 
   /** A yardstick is timed on one of this many parts of its training. */
   private static final int TIMED_PART = 100;
@@ -57,10 +52,10 @@ public final class FinalStage {
   private final Subject subject;
   private final Objectives objectives;
   private final StageBudget budget;
-  private final StageSchedule schedule;
-  private final Terms terms;
+  private final RoundPlanner planner;
+
   private final Deadlines deadlines;
-  private final Optional<DesignContest> contest;
+
   private final Map<Long, Task.ModelTraining> open = new LinkedHashMap<>();
 
   /** Until the stage begins, it has no models, and the plan without a budget of time. */
@@ -73,18 +68,12 @@ public final class FinalStage {
   private boolean isCut;
 
   /**
-   * The conditions that come with a schedule.
+   * What the stage asks of the epochs before it.
    *
    * @param percentForEpochs the part of a budget of time after which no epoch begins
    * @param required the architectures that must be among the final candidates
-   * @param eligibleYardstick a yardstick that can win, because it is in the search space
-   * @param followsTeam whether a lease grows with its team, and its round ends if that changes
    */
-  public record Terms(
-      int percentForEpochs,
-      List<Architecture> required,
-      Optional<Architecture> eligibleYardstick,
-      boolean followsTeam) {}
+  public record Terms(int percentForEpochs, List<Architecture> required) {}
 
   /**
    * The round that is under way.
@@ -127,65 +116,67 @@ public final class FinalStage {
     this.budget = budget;
     FinalsPlan usual = subject.finals().orElseGet(() -> new FinalsPlan(1, List.of(), 1, 0, 0));
     this.round = new StageRound(usual, List.of(), 0);
-    FinalsRules rules = subject.finalsRules();
-    contest =
-        rules
-            .designs()
-            .map(
-                designs ->
-                    new DesignContest(
-                        designs,
-                        StartingPoint.architecturesOf(subject.named(), Integer.MAX_VALUE),
-                        objectives,
-                        budget.candidates(),
-                        rules.otherRate()));
-    if (rules.stage() instanceof WinnerRules winner) {
-      schedule = new WinnerTraining(winner, budget);
-      terms = new Terms(PERCENT_BEFORE_WINNER, List.of(winner.standard()), Optional.empty(), true);
-    } else {
-      Variants variants = (Variants) rules.stage();
-      boolean trains = subject.finals().isPresent() || budget.hasRetraining();
-      schedule =
-          new Finals(
-              subject,
-              new FinalsPace(budget, rules.limits(), variants, hasOwnYardstick()),
-              contest);
-      int percent = trains ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION;
-      if (trains && contest.isPresent() && budget.trainsTrials()) {
-        // short trainings are one more round
-        int rounds = Math.max(1, FinalsPlan.halvings(rules.limits().finalists()));
-        percent = Math.max(1, Math.round(100 * rules.limits().halvingShare() / rounds));
-      }
-      terms =
-          new Terms(
-              percent,
-              contest.map(DesignContest::required).orElse(List.of()),
-              variants.selection().yardstick(),
-              false);
-    }
-    deadlines = new Deadlines(budget, rules.stage(), !terms.followsTeam());
+    this.planner =
+        subject.finalsRules().stage() instanceof WinnerRules winner
+            ? new WinnerTraining(winner, budget)
+            : Finals.of(subject, budget);
+    this.deadlines = new Deadlines(budget, subject.finalsRules().stage(), !planner.followsTeam());
   }
 
   public Terms terms() {
-    return terms;
+    return planner.terms();
+  }
+
+  public StageBudget budget() {
+    return budget;
   }
 
   // ---- the course of the stage
 
+  @Override
+  public Phase firstPhase() {
+    return Phase.FINALS;
+  }
+
+  @Override
+  public List<Task> begin(List<Trial> candidates, long firstTask) {
+    if (subject.finals().isPresent()) {
+      choose(budget.hasFixedWeights() ? different(candidates) : candidates);
+    }
+    return hasBegun() ? plan(firstTask) : List.of();
+  }
+
+  /** With fixed weights, candidates with equal results are one model, of which the first enters. */
+  private static List<Trial> different(List<Trial> candidates) {
+    Set<Object> seen = new HashSet<>();
+    return candidates.stream()
+        .sorted(Comparator.comparingLong(Trial::step))
+        .filter(one -> seen.add(List.of(one.reward(), one.result().numbers())))
+        .toList();
+  }
+
+  @Override
+  public Optional<Effects> apply(SearchEvent event, int epoch, long firstTask) {
+    return event instanceof SearchEvent.ModelTrained trained
+            && open.containsKey(trained.task().id())
+        ? Optional.of(finish(trained, firstTask))
+        : Optional.empty();
+  }
+
   /** Chooses the models, unless no candidate has a value and meets the constraints. */
-  void begin(List<Trial> scored) {
+  void choose(List<Trial> scored) {
     List<Trial> ranked =
         objectives.rank(scored).best(Integer.MAX_VALUE).stream()
             .map(Ranking.Entry::trial)
             .filter(trial -> objectives.violation(trial.result()) == 0)
             .toList();
     if (!ranked.isEmpty()) {
-      StageRound first = schedule.first(round.plan(), scored, ranked);
+      StageRound first = planner.first(round.plan(), scored, ranked);
       restore(new Snapshot(first.plan(), first.all(), List.of(), 0));
     }
   }
 
-  boolean hasBegun() {
+  public boolean hasBegun() {
     return !round.all().isEmpty();
   }
 
@@ -211,10 +202,10 @@ public final class FinalStage {
         budget.notePace(round);
       }
       teamHasChanged = false;
-      round = schedule.next(round);
+      round = planner.next(round);
     }
     StageRound due = isCut ? round.shortenedTo(round.furthest()) : round;
-    int usual = terms.followsTeam() ? budget.leaseOfTeam(round) : round.plan().lease();
+    int usual = planner.followsTeam() ? budget.leaseOfTeam(round) : round.plan().lease();
     List<Task> tasks = new ArrayList<>();
     for (Finalist one : due.behind(due.goal())) {
       if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
@@ -241,7 +232,7 @@ public final class FinalStage {
     Task.ModelTraining planned = Objects.requireNonNull(open.remove(task.id()));
     Finalist before = task.finalist();
     Trial trial = event.trial().with(completed(event.report(), before));
-    boolean isUntried = contest.filter(own -> own.isUntried(before)).isPresent();
+    boolean isUntried = planner.isUntried(before);
     Finalist after =
         objectives.succeeded(trial)
             ? before.trained(trial, task.until())
@@ -253,7 +244,7 @@ public final class FinalStage {
       replace(after);
       if (task.until() < planned.until() && deadlines.mayEndAt(round, after.done())) {
         boolean isLate = deadlines.isPast(round, after, after.done());
-        teamHasChanged = !isLate && terms.followsTeam() && models() == 1;
+        teamHasChanged = !isLate && planner.followsTeam() && models() == 1;
         isCut |= teamHasChanged || (isLate && deadlines.isWorthARound(round.goal() - after.done()));
       }
     }
@@ -293,11 +284,6 @@ public final class FinalStage {
 
   // ---- time
 
-  private boolean hasOwnYardstick() {
-    return subject.finals().filter(usual -> usual.yardsticks() > 0).isPresent()
-        && subject.finalsRules().yardstick().isPresent();
-  }
-
   /**
    * The user's yardstick, if it must show its speed in a short lease before the candidates train.
    * It may be many times slower than they are, and must train as long.
@@ -306,7 +292,7 @@ public final class FinalStage {
     boolean isDue =
         open.isEmpty()
             && budget.hasTime()
-            && hasOwnYardstick()
+            && planner.hasOwnYardstick()
             && round.all().stream()
                 .allMatch(one -> one.done() == 0 && (one.yardstick() || one.restarts() == 0));
     return round
@@ -321,7 +307,7 @@ public final class FinalStage {
     double seconds = budget.spent() - plan.plannedAt() - budget.validation();
     double steps = budget.steps(List.of(yardstick.done()), models(), budget.workers());
     replace(yardstick.done() > 0 ? yardstick.timed(seconds / steps) : yardstick);
-    round = schedule.next(new StageRound(plan.unplanned(plan.finalists()), round.all(), -1));
+    round = planner.next(new StageRound(plan.unplanned(plan.finalists()), round.all(), -1));
   }
 
   /**
@@ -361,8 +347,8 @@ public final class FinalStage {
         && (isCut || deadlines.isPast(round, task.finalist(), minibatches));
   }
 
-  double stepsLeft(int workers) {
-    return schedule.stepsLeft(round, workers);
+  public double stepsLeft(int workers) {
+    return planner.stepsLeft(round, workers);
   }
 
   // ---- the lines of the history
@@ -376,7 +362,7 @@ public final class FinalStage {
     List<Report.NamedNumber> numbers = new ArrayList<>(report.numbers());
     Report earlier = before.trial().result();
     Stream<Report.NamedNumber> lasting =
-        contest.isEmpty() && before.variant().isPresent() && before.done() > 0
+        planner.triesSettings(before) && before.done() > 0
             ? earlier.numbers().stream().filter(one -> !one.name().equals(objectives.main().name()))
             : tradeOffs(earlier).filter(any -> !before.yardstick());
     lasting.filter(one -> !report.numbersByName().containsKey(one.name())).forEach(numbers::add);
@@ -409,24 +395,31 @@ public final class FinalStage {
   // ---- the state
 
   /** Empty until the stage is over, and if all candidates have given up. */
-  Optional<TrainedModels> result() {
+  public Optional<TrainedModels> result() {
     return !open.isEmpty() || round.field().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new TrainedModels(winners(), yardstick(), round.plan(), round.all(), origins()));
+            new TrainedModels(
+                winners(), yardstick(), round.plan(), round.all(), planner.origins(round.all())));
+  }
+
+  /** Says why a finished search has no winner although it should have finals. */
+  public Optional<String> whyNoWinner(List<Trial> candidates) {
+    if (subject.finals().isEmpty() || result().isPresent()) {
+      return Optional.empty();
+    }
+    if (hasBegun()) {
+      return Optional.of("each training has diverged or failed, so there is no trained model");
+    }
+    return candidates.stream().map(Trial::result).anyMatch(objectives::accepts)
+        ? Optional.empty()
+        : Optional.of(
+            "no final candidate meets the constraints, so none is trained. Search with wider bounds or more epochs");
   }
 
   private Optional<Finalist> yardstick() {
-    return Stream.concat(
-            round.yardsticks(), winners().stream().filter(schedule::standsForYardstick))
+    return Stream.concat(round.yardsticks(), winners().stream().filter(planner::standsForYardstick))
         .findFirst();
-  }
-
-  private Map<Long, String> origins() {
-    Map<Long, String> origins = new HashMap<>();
-    contest.ifPresent(
-        own -> round.all().forEach(one -> origins.put(one.number(), own.origin(one))));
-    return origins;
   }
 
   private List<Finalist> winners() {
@@ -435,17 +428,18 @@ public final class FinalStage {
     return round
         .yardsticks()
         .findFirst()
-        .filter(one -> terms.eligibleYardstick().equals(Optional.of(one.trial().architecture())))
+        .filter(planner::mayWin)
         .filter(one -> bestFirst.compare(one, winners.get(0)) < 0)
         .map(List::of)
         .orElse(winners);
   }
 
-  int models() {
+  /** The number of models that train in this round. */
+  public int models() {
     return round.models();
   }
 
-  Position position() {
+  public Position position() {
     FinalsPlan plan = round.plan();
     return new Position(
         Math.min(round.index(), plan.halvings()) + 1,
@@ -453,16 +447,13 @@ public final class FinalStage {
         round.index() < plan.halvings() ? round.goal() : plan.total());
   }
 
-  boolean isOpen(long taskId) {
-    return open.containsKey(taskId);
-  }
-
-  List<Task.ModelTraining> openTasks() {
+  @Override
+  public List<Task.ModelTraining> openTasks() {
     return List.copyOf(open.values());
   }
 
   /** The best of the latest results. The yardstick counts only until a candidate has one. */
-  Optional<Trial> leader() {
+  public Optional<Trial> leader() {
     return round.all().stream()
         .filter(one -> one.done() > 0)
         .min(
@@ -471,22 +462,28 @@ public final class FinalStage {
         .map(Finalist::trial);
   }
 
-  /** The planned minibatches. */
-  int total() {
-    return (int) Math.min(Integer.MAX_VALUE, round.plan().minibatches());
+  /** Counts minibatches. */
+  @Override
+  public Count count() {
+    int total = (int) Math.min(Integer.MAX_VALUE, round.plan().minibatches());
+    return new Count(
+        (int) Math.min(total, round.all().stream().mapToLong(Finalist::done).sum()), total);
   }
 
-  /** The minibatches that are done. */
-  int done() {
-    return (int) Math.min(total(), round.all().stream().mapToLong(Finalist::done).sum());
-  }
-
-  Snapshot snapshot() {
+  public Snapshot snapshot() {
     return new Snapshot(round.plan(), round.all(), openTasks(), round.index());
   }
 
+  /**
+   * Finals keep the plan with which they began, but can be turned off until the winner is trained.
+   */
+  public boolean continues(Snapshot saved) {
+    return subject.finals().isPresent()
+        || saved.open().stream().allMatch(task -> task.finalist().yardstick());
+  }
+
   /** Gives a stage that has not begun a state. */
-  void restore(Snapshot snapshot) {
+  public void restore(Snapshot snapshot) {
     round = new StageRound(snapshot.plan(), snapshot.all(), snapshot.round());
     snapshot.open().forEach(task -> open.put(task.id(), task));
   }

@@ -2,11 +2,14 @@ package org.actornas.controller.finals;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
@@ -14,6 +17,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variants;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says.
@@ -21,9 +25,51 @@ import org.actornas.runs.plan.FinalsPlan;
  * one that was dropped takes its place.
  */
 record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
-    implements StageSchedule {
+    implements RoundPlanner {
   /** A yardstick that is slower than the leader by more than this factor may not catch up. */
   private static final int SLOW = 3;
+
+  // The part of a budget of time for the epochs, by what follows them.
+  private static final int PERCENT_BEFORE_FINALS = 25;
+  private static final int PERCENT_BEFORE_DERIVATION = 85;
+
+  static Finals of(Subject subject, StageBudget budget) {
+    FinalsRules rules = subject.finalsRules();
+    List<Architecture> given = StartingPoint.architecturesOf(subject.named(), Integer.MAX_VALUE);
+    boolean hasOwnYardstick =
+        subject.finals().filter(usual -> usual.yardsticks() > 0).isPresent()
+            && rules.yardstick().isPresent();
+    return new Finals(
+        subject,
+        new FinalsPace(budget, rules.limits(), (Variants) rules.stage(), hasOwnYardstick),
+        rules
+            .designs()
+            .map(
+                designs ->
+                    new DesignContest(
+                        designs,
+                        given,
+                        subject.objectives(),
+                        budget.candidates(),
+                        rules.otherRate())));
+  }
+
+  @Override
+  public FinalStage.Terms terms() {
+    return new FinalStage.Terms(
+        percentForEpochs(), contest.map(DesignContest::required).orElse(List.of()));
+  }
+
+  private int percentForEpochs() {
+    if (subject.finals().isEmpty() && !pace.budget().hasRetraining()) {
+      return PERCENT_BEFORE_DERIVATION;
+    }
+    if (contest.isPresent() && pace.budget().trainsTrials()) { // short trainings are one more round
+      int rounds = Math.max(1, FinalsPlan.halvings(pace.limits().finalists()));
+      return Math.max(1, Math.round(100 * pace.limits().halvingShare() / rounds));
+    }
+    return PERCENT_BEFORE_FINALS;
+  }
 
   /** The architectures of start-with enter whatever their rank is, unless they are optional. */
   @Override
@@ -117,6 +163,37 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     return contest.isPresent()
         && subject.finalsRules().yardstick().stream()
             .anyMatch(own -> own.architecture().equals(winner.trial().architecture()));
+  }
+
+  @Override
+  public boolean hasOwnYardstick() {
+    return pace.hasOwnYardstick();
+  }
+
+  @Override
+  public boolean mayWin(Finalist yardstick) {
+    return pace.variants()
+        .selection()
+        .yardstick()
+        .equals(Optional.of(yardstick.trial().architecture()));
+  }
+
+  @Override
+  public boolean isUntried(Finalist model) {
+    return contest.filter(own -> own.isUntried(model)).isPresent();
+  }
+
+  /** A design with another learning rate is an entrant like the others. */
+  @Override
+  public boolean triesSettings(Finalist model) {
+    return contest.isEmpty() && model.variant().isPresent();
+  }
+
+  @Override
+  public Map<Long, String> origins(List<Finalist> models) {
+    Map<Long, String> origins = new HashMap<>();
+    contest.ifPresent(own -> models.forEach(one -> origins.put(one.number(), own.origin(one))));
+    return origins;
   }
 
   private static double slowness(StageRound round) {

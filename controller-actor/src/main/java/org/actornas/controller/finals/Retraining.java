@@ -3,9 +3,13 @@ package org.actornas.controller.finals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Stage;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
@@ -14,7 +18,7 @@ import org.actornas.protocol.trial.Trial;
  * show whether the shared weights rank cells reliably, and whether the controller's cells are
  * better than random ones.
  */
-public final class Retraining {
+public final class Retraining implements Stage {
   private final Objectives objectives;
   private final int count;
   private final List<Chosen> open = new ArrayList<>();
@@ -28,18 +32,19 @@ public final class Retraining {
     }
   }
 
-  Retraining(Objectives objectives, int count) {
+  public Retraining(Objectives objectives, int count) {
     this.objectives = objectives;
     this.count = count;
   }
 
-  /**
-   * Chooses the candidates to train from scratch, and creates a task for each.
-   *
-   * @param scored the candidates with their scores
-   * @param first the number of the first task
-   */
-  List<Task.ModelTraining> plan(List<Trial> scored, long first) {
+  @Override
+  public Phase firstPhase() {
+    return Phase.RETRAINING;
+  }
+
+  /** Chooses the candidates to train from scratch, and creates a task for each. */
+  @Override
+  public List<Task.ModelTraining> begin(List<Trial> scored, long first) {
     for (Trial candidate : choose(objectives.rank(scored), count)) {
       open.add(new Chosen(first + open.size(), candidate));
     }
@@ -64,18 +69,33 @@ public final class Retraining {
     return List.copyOf(chosen);
   }
 
-  /** Ends a task. Returns false if it is not an open one of the retraining. */
-  boolean finish(Task task) {
-    return open.removeIf(one -> one.id() == task.id());
+  @Override
+  public Optional<Effects> apply(SearchEvent event, int epoch, long firstTask) {
+    return event instanceof SearchEvent.ModelTrained trained
+            && open.removeIf(one -> one.id() == trained.task().id())
+        ? Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()))
+        : Optional.empty();
   }
 
-  /** The tasks that are not done, in the order of planning. */
-  List<Task.ModelTraining> openTasks() {
+  /** The final stage needs none of these results, so it runs beside them. */
+  @Override
+  public boolean holdsUpNext() {
+    return false;
+  }
+
+  @Override
+  public List<Task.ModelTraining> openTasks() {
     return open.stream().map(Chosen::task).toList();
   }
 
-  int planned() {
-    return planned;
+  @Override
+  public Count count() {
+    return new Count(planned - open.size(), planned);
+  }
+
+  /** The most candidates that are trained. */
+  public int wanted() {
+    return count;
   }
 
   /**
@@ -86,11 +106,11 @@ public final class Retraining {
    */
   public record Snapshot(List<Chosen> open, int planned) {}
 
-  Snapshot snapshot() {
+  public Snapshot snapshot() {
     return new Snapshot(List.copyOf(open), planned);
   }
 
-  void restore(Snapshot snapshot) {
+  public void restore(Snapshot snapshot) {
     open.addAll(snapshot.open());
     planned = snapshot.planned();
   }

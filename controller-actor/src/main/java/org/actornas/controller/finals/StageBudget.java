@@ -51,17 +51,17 @@ public final class StageBudget {
   }
 
   /**
-   * Takes the number of workers that each model gets, by the number of models, and the period of
-   * their averages.
+   * Tells the plan about the teams.
+   *
+   * @param workersPerModel the workers that each model gets, by the number of models
+   * @param period the steps between two of their averages
+   * @param shortestLease the fewest minibatches that are worth a lease of a model
    */
-  public void divideBy(IntUnaryOperator workersPerModel, IntSupplier period) {
+  public void divideBy(
+      IntUnaryOperator workersPerModel, IntSupplier period, ToIntFunction<Finalist> shortestLease) {
+    this.shortestLease = shortestLease;
     this.period = period;
     this.workersPerModel = workersPerModel;
-  }
-
-  /** Takes the fewest minibatches that are worth a lease of a model. */
-  public void lengthenBy(ToIntFunction<Finalist> shortest) {
-    shortestLease = shortest;
   }
 
   int shortestLease(Finalist model) {
@@ -81,6 +81,10 @@ public final class StageBudget {
 
   int candidates() {
     return settings.candidates().count();
+  }
+
+  boolean hasFixedWeights() {
+    return settings.hasFixedWeights();
   }
 
   boolean trainsTrials() {

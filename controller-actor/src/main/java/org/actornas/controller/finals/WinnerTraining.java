@@ -16,8 +16,20 @@ import org.actornas.runs.plan.WinnerRules;
  * <p>With a budget of time, each round is one lease, so that the plan follows the workers that come
  * and go. Times are in seconds.
  */
-record WinnerTraining(WinnerRules rules, StageBudget budget) implements StageSchedule {
+record WinnerTraining(WinnerRules rules, StageBudget budget) implements RoundPlanner {
   private static final int SHORTEST_LEASE = FinalsPlan.SHORTEST_ROUND;
+
+  private static final int PERCENT_FOR_EPOCHS = 12;
+
+  @Override
+  public FinalStage.Terms terms() {
+    return new FinalStage.Terms(PERCENT_FOR_EPOCHS, List.of(rules.standard()));
+  }
+
+  @Override
+  public boolean followsTeam() {
+    return true;
+  }
 
   @Override
   public StageRound first(FinalsPlan usual, List<Trial> scored, List<Trial> ranked) {

@@ -2,7 +2,7 @@ package org.actornas.controller.scaling;
 
 import java.time.Duration;
 import java.util.List;
-import org.actornas.controller.schedule.TrialSchedule;
+import org.actornas.controller.schedule.ProgramTrials;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.status.Limit;
@@ -10,12 +10,12 @@ import org.actornas.protocol.work.Work;
 
 /** Lets each worker run one trial at a time. No worker waits for another one. */
 final class IndependentTrials implements Scaling {
-  private final TrialSchedule schedule;
+  private final ProgramTrials schedule;
   private final ScalingLog log;
   private final TimeUse time = new TimeUse();
   private int workers;
 
-  IndependentTrials(TrialSchedule schedule, ScalingLog log) {
+  IndependentTrials(ProgramTrials schedule, ScalingLog log) {
     this.schedule = schedule;
     this.log = log;
   }

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Team;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.status.Limit;
@@ -36,7 +36,7 @@ final class ParallelTraining implements Scaling {
 
   private final Team team;
   private final SearchSettings settings;
-  private final SharedWeightsSchedule schedule;
+  private final SearchSchedule schedule;
   private final ScalingLog log;
   private final Round round;
   private final LeaseCosts costs = new LeaseCosts();
@@ -62,7 +62,7 @@ final class ParallelTraining implements Scaling {
       Team team,
       SearchSettings settings,
       TaskSizes sizes,
-      SharedWeightsSchedule schedule,
+      SearchSchedule schedule,
       ScalingLog log) {
     this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
@@ -72,10 +72,13 @@ final class ParallelTraining implements Scaling {
     this.schedule = schedule;
     this.log = log;
     this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
-    this.round = Round.of(team, speeds.training(), schedule::openTraining, () -> plan.trainers());
+    this.round =
+        Round.of(team, speeds.training(), schedule.progress()::openTraining, () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
-    schedule.divideFinals(
-        models -> partsAmong(fastWorkers(), models), this::teamPeriod, times::fewest);
+    schedule
+        .finals()
+        .budget()
+        .divideBy(models -> partsAmong(fastWorkers(), models), this::teamPeriod, times::fewest);
   }
 
   @Override
@@ -98,7 +101,7 @@ final class ParallelTraining implements Scaling {
           .forEach(worker -> teams.suspect(worker, speeds.slowness(worker), observed));
     }
     slowWorkers = (int) present.stream().filter(this::isSlow).count();
-    schedule.learnFrom(stepsPerUpdate());
+    schedule.progress().learnFrom(stepsPerUpdate());
   }
 
   @Override
@@ -197,7 +200,7 @@ final class ParallelTraining implements Scaling {
   }
 
   private int equalParts() {
-    return partsAmong(fastWorkers(), schedule.modelsInFinals());
+    return partsAmong(fastWorkers(), schedule.finals().models());
   }
 
   private int partsAmong(int available, int models) {
@@ -335,7 +338,7 @@ final class ParallelTraining implements Scaling {
   }
 
   private Limit.Cause idleFor(int busy, boolean isPolicyBusy) {
-    boolean trains = schedule.openTraining().findAny().isPresent();
+    boolean trains = schedule.progress().openTraining().findAny().isPresent();
     if (!trains && (isPolicyBusy || busy == 0)) {
       return Limit.Cause.POLICY;
     }
@@ -359,7 +362,7 @@ final class ParallelTraining implements Scaling {
   }
 
   private int mostInFinals() {
-    int models = schedule.modelsInFinals();
+    int models = schedule.finals().models();
     List<Optional<Integer>> last = schedule.openTasks().stream().map(teams::ofLastLease).toList();
     if (last.stream().allMatch(Optional::isPresent)) { // a new worker would come too late
       return last.stream().mapToInt(Optional::orElseThrow).sum();
@@ -411,7 +414,7 @@ final class ParallelTraining implements Scaling {
     return isLong
         || (team.isElastic() && changesTeam)
         || ((team.isElastic() || team.lengths().followTime())
-            && schedule.isOverdue(lease.task(), tally.minibatches()));
+            && schedule.finals().isOverdue(lease.task(), tally.minibatches()));
   }
 
   @Override

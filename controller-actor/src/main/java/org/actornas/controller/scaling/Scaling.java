@@ -6,9 +6,8 @@ import java.util.OptionalLong;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Placement;
 import org.actornas.controller.lease.Team;
+import org.actornas.controller.schedule.ProgramTrials;
 import org.actornas.controller.schedule.SearchSchedule;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
-import org.actornas.controller.schedule.TrialSchedule;
 import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.work.StepTally;
 import org.actornas.runs.plan.SearchSettings;
@@ -26,9 +25,9 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
       SearchSettings settings,
       TaskSizes sizes,
       ScalingLog log) {
-    return schedule instanceof SharedWeightsSchedule shared
-        ? new ParallelTraining(team, settings, sizes, shared, log)
-        : new IndependentTrials((TrialSchedule) schedule, log);
+    return schedule.loop() instanceof ProgramTrials trials
+        ? new IndependentTrials(trials, log)
+        : new ParallelTraining(team, settings, sizes, schedule, log);
   }
 
   /** Notes the number of workers of the nodes that work on the search, or prepare for it. */

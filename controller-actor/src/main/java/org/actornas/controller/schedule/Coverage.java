@@ -109,9 +109,4 @@ final class Coverage {
                 settings.orElseThrow().random(),
                 settings.orElseThrow().replacement()));
   }
-
-  /** How often a step evaluates each of its architectures. */
-  int repeats() {
-    return settings.map(Distinct::repeats).orElse(1);
-  }
 }

@@ -6,8 +6,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
@@ -19,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Logs the events that only one of the schedules has.
+ * Logs the events of the stages.
  *
  * @param names names a model as people do, if the log has such names
  */
@@ -42,8 +44,27 @@ public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Option
         "the epochs have used their %d %% of the time".formatted(percent));
   }
 
-  /** Logs a final candidate that was scored or retrained. */
-  void candidate(long task, Trial trial, Objective objective) {
+  /**
+   * Logs the results of the stages after the epochs.
+   *
+   * @param round the round of the finals before the event
+   */
+  void happened(
+      SearchEvent event, Effects effects, Optional<FinalStage.Position> round, Subject subject) {
+    Objective objective = subject.objectives().main();
+    if (event instanceof SearchEvent.CandidatesScored scored) {
+      effects.history().forEach(line -> candidate(scored.taskId(), line, objective));
+    } else if (event instanceof SearchEvent.ModelTrained trained) {
+      if (trained.task().stage() == Phase.RETRAINING) {
+        candidate(trained.task().id(), trained.trial(), objective);
+      } else {
+        finalist(
+            trained, round.orElseThrow(), objective, subject.resultRules().failureIsDivergence());
+      }
+    }
+  }
+
+  private void candidate(long task, Trial trial, Objective objective) {
     log(
         trial.stage() == Phase.DERIVATION
             ? LogEvent.CANDIDATE_SCORED
@@ -56,7 +77,7 @@ public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Option
         names.apply(trial.architecture()));
   }
 
-  void finalist(
+  private void finalist(
       SearchEvent.ModelTrained event,
       FinalStage.Position position,
       Objective objective,

@@ -3,6 +3,7 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.finals.TrainedModels;
+import org.actornas.controller.task.Subject;
 import org.actornas.protocol.trial.Trial;
 
 /** How a search ended. */
@@ -34,5 +35,24 @@ public sealed interface SearchEnd {
   }
 
   /** The search cannot continue. */
-  record Failed(String reason) implements SearchEnd {}
+  record Failed(String reason) implements SearchEnd {
+
+    /** The end of a search whose final candidates have all failed. */
+    static Failed diverged(List<Trial> candidates, Subject subject) {
+      String failure =
+          candidates.stream()
+              .map(trial -> trial.result().failure())
+              .filter(text -> !text.isEmpty())
+              .findFirst()
+              .map(text -> text.replaceFirst("\\.?$", ". "))
+              .orElse("");
+      return new Failed(
+          "the search diverged: none of its %d final candidates has a finite %s. %s%s"
+              .formatted(
+                  candidates.size(),
+                  subject.objectives().main().name(),
+                  failure,
+                  subject.resultRules().ifDiverged().sentence()));
+    }
+  }
 }

@@ -2,15 +2,19 @@ package org.actornas.controller.schedule;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.actornas.controller.finals.ClosingPhases;
+import java.util.stream.Stream;
+import org.actornas.controller.finals.Derivation;
+import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.finals.Retraining;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Stage;
 import org.actornas.controller.task.StaleStep;
+import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -23,37 +27,44 @@ import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
-import org.actornas.runs.results.TrainingTally;
 
 /**
- * What both schedules share: the epoch and its phase, the counters, the controller steps from which
- * the policy learns, and the size of the memory buffer.
+ * The state of the epochs: the epoch and its phase, the counters, the shared training, the
+ * controller steps from which the policy learns, and the size of the memory buffer.
  */
 public final class SearchProgress {
   private final SearchSettings settings;
   private final boolean usesMemory;
   private final ControllerSteps.Rewards rewards;
   private final PolicyProgress policy;
+  private final SharedTraining training;
+  private final SuccessiveHalving halving = new SuccessiveHalving();
   private final BestTrial best;
 
   private int epoch = 1;
-  private Phase phase;
+  private Phase phase = Phase.CONTROLLER;
   private long nextTask;
   private long nextArchitecture;
   private int bufferSize;
   private EpochStatistics statistics = EpochStatistics.NONE;
 
-  /**
-   * @param usesMemory whether the strategy fills and reads the memory buffer
-   */
   SearchProgress(
-      SearchSettings settings, boolean usesMemory, ControllerSteps.Rewards rewards, Phase first) {
-    this.settings = settings;
+      SearchSettings search,
+      boolean usesMemory,
+      float rewardEntropyWeight,
+      Subject subject,
+      Optional<Distinct> distinct) {
+    boolean byProgram = !search.usesSharedWeights();
+    int repeats = byProgram ? distinct.map(Distinct::repeats).orElse(1) : 1;
+    boolean drift = !byProgram && !subject.resultRules().hasKnownScale();
+    this.settings = byProgram ? search.byProgram() : search;
     this.usesMemory = usesMemory;
-    this.rewards = rewards;
+    this.rewards =
+        new ControllerSteps.Rewards(
+            subject.objectives(), rewardEntropyWeight, repeats, drift, halving::rewardsOf);
     this.policy = new PolicyProgress(settings, rewards);
-    this.best = new BestTrial(rewards.objectives());
-    this.phase = first;
+    this.training = new SharedTraining(settings, new CursorPool(subject.starts()), this::epoch);
+    this.best = new BestTrial(subject.objectives());
   }
 
   // ---- sampling
@@ -63,10 +74,20 @@ public final class SearchProgress {
     return new Next.Sample(purpose, nextArchitecture, count);
   }
 
-  /** Counts new tasks, and the architectures that were sampled for them. */
-  void planned(List<? extends Task> tasks, List<Architecture> sampled) {
+  /** Counts new tasks. */
+  void planned(List<? extends Task> tasks) {
     nextTask += tasks.size();
-    nextArchitecture += sampled.size();
+  }
+
+  /** Counts the architectures that an event has sampled for tasks. */
+  void sampled(SearchEvent event) {
+    nextArchitecture +=
+        switch (event) {
+          case SearchEvent.TrainingSampled cells -> cells.architectures().size();
+          case SearchEvent.StepSampled steps -> steps.architectures().size();
+          case SearchEvent.CandidatesSampled candidates -> candidates.architectures().size();
+          default -> 0;
+        };
   }
 
   long nextTask() {
@@ -85,7 +106,7 @@ public final class SearchProgress {
     for (SearchEvent.StepSampled step : event.split(settings.controller().architecturesPerStep())) {
       tasks.add(policy.drawn(nextTask + tasks.size(), step.repeated(rewards.repeats())));
     }
-    planned(tasks, event.architectures());
+
     return Effects.ofTasks(tasks);
   }
 
@@ -195,15 +216,14 @@ public final class SearchProgress {
     policy.enterPhase();
   }
 
-  /**
-   * Changes the phase of a restored search, in which the policy's progress stays as it was saved.
-   */
-  void resumeIn(Phase restored) {
-    phase = restored;
+  /** Changes the phase for another stage. The policy's progress stays as it is. */
+  void continueIn(Phase next) {
+    phase = next;
   }
 
   void beginNextEpoch(Phase first) {
     epoch++;
+    training.beginEpoch();
     statistics = EpochStatistics.NONE;
     enter(first);
   }
@@ -214,7 +234,7 @@ public final class SearchProgress {
     enter(Phase.DONE);
   }
 
-  void require(boolean possible, SearchEvent event) {
+  private void require(boolean possible, SearchEvent event) {
     if (!possible) {
       throw impossible(event);
     }
@@ -225,11 +245,11 @@ public final class SearchProgress {
         event.getClass().getSimpleName() + " can't happen now, in phase " + phase);
   }
 
-  EpochSummary summary(TrainingTally training, Optional<Trial> bestSoFar) {
+  EpochSummary summary(Optional<Trial> bestSoFar) {
     return new EpochSummary(
         epoch,
         settings.shared().learningRate().at(epoch),
-        training,
+        training.tally(),
         statistics,
         new EpochSummary.Policy(
             policy.version(),
@@ -248,20 +268,16 @@ public final class SearchProgress {
         Math.min(settings.controller().steps(), policy.sampledInPhase() + Math.ceil(further));
   }
 
-  /**
-   * Returns the progress as it is shown to users.
-   *
-   * @param done how much of the phase's {@code total} is done
-   */
-  Standing standing(EpochSummary soFar, Spending spending, int lastEpoch, int done, int total) {
+  /** Returns the progress as it is shown to users. */
+  Standing standing(EpochSummary soFar, Spending spending, int lastEpoch, Stage.Count count) {
     List<Report.NamedNumber> metrics = new ArrayList<>(Metric.current(soFar));
     spending.use(runningTrials()).ifPresent(use -> metrics.addAll(use.metrics()));
     return new Standing(
         epoch,
         lastEpoch,
         phase.label(),
-        done,
-        total,
+        count.done(),
+        count.total(),
         soFar.training().loss(),
         usesMemory ? settings.memory().capacity() : 0,
         objectives(),
@@ -271,16 +287,17 @@ public final class SearchProgress {
   // ---- checkpoints
 
   SearchSnapshot snapshot(
-      SharedTraining.Snapshot training,
-      ClosingPhases.Snapshot finals,
-      List<Map<Long, Double>> rungs) {
+      Derivation.Snapshot derivation,
+      Retraining.Snapshot retraining,
+      Optional<FinalStage.Snapshot> finals) {
     return new SearchSnapshot(
         new SearchSnapshot.Point(epoch, phase, nextTask, nextArchitecture),
         bufferSize,
         statistics,
-        SearchSnapshot.Phases.of(training, policy.snapshot(), finals),
+        new SearchSnapshot.Phases(
+            training.snapshot(), policy.snapshot(), derivation, retraining, finals),
         best.get(),
-        rungs,
+        halving.snapshot(),
         Effort.NONE);
   }
 
@@ -292,13 +309,42 @@ public final class SearchProgress {
     bufferSize = snapshot.bufferSize();
     statistics = snapshot.statistics();
     policy.restore(snapshot.phases().policy(), history);
+    training.restore(snapshot.phases().training());
+    halving.restore(snapshot.rungs());
     best.restore(snapshot.best(), history);
   }
 
   // ---- the state
 
+  SearchSettings settings() {
+    return settings;
+  }
+
   PolicyProgress policy() {
     return policy;
+  }
+
+  SharedTraining training() {
+    return training;
+  }
+
+  SuccessiveHalving halving() {
+    return halving;
+  }
+
+  /** How often a step evaluates each of its architectures. */
+  int repeats() {
+    return rewards.repeats();
+  }
+
+  /** The training tasks that are not done, in the order of planning. */
+  public Stream<Task.Training> openTraining() {
+    return training.open();
+  }
+
+  /** Sets the number of controller steps that one policy update learns from. At first it is 1. */
+  public void learnFrom(int steps) {
+    policy.learnFrom(steps);
   }
 
   /** The {@link BestTrial} of the controller steps. */

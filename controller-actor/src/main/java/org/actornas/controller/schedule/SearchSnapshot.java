@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.finals.Derivation;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.Retraining;
@@ -64,15 +63,15 @@ public record SearchSnapshot(
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
       Optional<FinalStage.Snapshot> finals) {
-    public static Phases of(
-        SharedTraining.Snapshot training,
-        PolicyProgress.Snapshot policy,
-        ClosingPhases.Snapshot last) {
-      return new Phases(training, policy, last.derivation(), last.retraining(), last.finals());
-    }
-
-    ClosingPhases.Snapshot closing() {
-      return new ClosingPhases.Snapshot(derivation, retraining, finals);
+    /** The phases of a search that has only scored these candidates since its epochs. */
+    public static Phases withCandidates(
+        SharedTraining.Snapshot training, PolicyProgress.Snapshot policy, List<Trial> scored) {
+      return new Phases(
+          training,
+          policy,
+          new Derivation.Snapshot(Optional.empty(), 0, scored),
+          new Retraining.Snapshot(List.of(), 0),
+          Optional.empty());
     }
   }
 
@@ -95,7 +94,7 @@ public record SearchSnapshot(
         point,
         bufferSize,
         statistics,
-        Phases.of(phases.training(), policy, phases.closing()),
+        Phases.withCandidates(phases.training(), policy, List.of()),
         Optional.empty(), // the history gives the best trial
         rungs,
         effort);

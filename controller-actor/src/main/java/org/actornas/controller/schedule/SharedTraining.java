@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
@@ -20,27 +21,29 @@ import org.actornas.runs.results.TrainingTally;
 public final class SharedTraining {
   private final SearchSettings settings;
   private final CursorPool cursors;
+  private final IntSupplier epoch;
   private final Map<Long, Task.Training> open = new LinkedHashMap<>();
-  private int epoch = 1;
+
   private int plannedEpochs;
   private long plannedMinibatches;
   private long tasksDone;
   private TrainingTally tally = TrainingTally.NONE;
   private TrainingTally tallyAhead = TrainingTally.NONE;
 
-  SharedTraining(SearchSettings settings, CursorPool cursors) {
+  SharedTraining(SearchSettings settings, CursorPool cursors, IntSupplier epoch) {
+    this.epoch = epoch;
     this.settings = settings;
     this.cursors = cursors;
   }
 
   /** Whether the cells of this epoch have been sampled. */
   boolean isPlanned() {
-    return plannedEpochs >= epoch;
+    return plannedEpochs >= epoch.getAsInt();
   }
 
   /** Whether the cells of the next epoch have been sampled. */
   boolean isPlannedAhead() {
-    return plannedEpochs > epoch;
+    return plannedEpochs > epoch.getAsInt();
   }
 
   /** Whether workers may soon run out of training tasks. */
@@ -50,7 +53,8 @@ public final class SharedTraining {
 
   /** Whether all minibatches of this epoch are done. */
   boolean isDone() {
-    return isPlanned() && open.values().stream().noneMatch(task -> task.epoch() == epoch);
+    return isPlanned()
+        && open.values().stream().noneMatch(task -> task.epoch() == epoch.getAsInt());
   }
 
   /**
@@ -81,11 +85,7 @@ public final class SharedTraining {
   }
 
   boolean isOpen(long taskId) {
-    return find(taskId).isPresent();
-  }
-
-  private Optional<Task.Training> find(long taskId) {
-    return Optional.ofNullable(open.get(taskId));
+    return open.containsKey(taskId);
   }
 
   /** Returns the cursor that a task begins at. It is the same for every lease of the task. */
@@ -99,8 +99,8 @@ public final class SharedTraining {
 
   void finish(SearchEvent.TrainingDone event) {
     cursors.done(event.taskId(), event.outcome().next());
-    boolean isAhead = find(event.taskId()).filter(task -> task.epoch() > epoch).isPresent();
-    open.remove(event.taskId());
+    boolean isAhead =
+        Objects.requireNonNull(open.remove(event.taskId())).epoch() > epoch.getAsInt();
     tasksDone++;
     if (isAhead) {
       tallyAhead = tallyAhead.plus(event.outcome());
@@ -125,7 +125,7 @@ public final class SharedTraining {
   }
 
   void beginEpoch() {
-    epoch++;
+
     tally = tallyAhead;
     tallyAhead = TrainingTally.NONE;
   }
@@ -171,7 +171,7 @@ public final class SharedTraining {
 
   Snapshot snapshot() {
     return new Snapshot(
-        epoch,
+        epoch.getAsInt(),
         new Planned(plannedEpochs, plannedMinibatches),
         tasksDone,
         tally,
@@ -181,7 +181,7 @@ public final class SharedTraining {
   }
 
   void restore(Snapshot snapshot) {
-    epoch = snapshot.epoch();
+
     plannedEpochs = snapshot.planned().epochs();
     plannedMinibatches = snapshot.planned().minibatches();
     tasksDone = snapshot.tasksDone();

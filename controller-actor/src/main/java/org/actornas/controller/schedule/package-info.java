@@ -1,6 +1,6 @@
 /**
- * What a search does next: the loop of the paper ({@link SharedWeightsSchedule}) or that of the
- * tuner ({@link TrialSchedule}).
+ * What a search does next. {@link SearchSchedule} lists its stages, and {@link SharedWeightsSearch}
+ * is the loop of the paper.
  */
 @NullMarked
 package org.actornas.controller.schedule;

@@ -39,7 +39,11 @@ public sealed interface Next {
       Optional<UntriedProposals> untried,
       List<Architecture> kept) {
     public static Guidance beginningWith(List<Architecture> given) {
-      return new Guidance(given, List.of(), Optional.empty(), List.of());
+      return keeping(given, List.of());
+    }
+
+    public static Guidance keeping(List<Architecture> given, List<Architecture> kept) {
+      return new Guidance(given, List.of(), Optional.empty(), kept);
     }
   }
 

@@ -324,7 +324,7 @@ class DesignContestTest {
     IntStream.range(0, 12).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));
     spend(budget, 1);
     // the shared weights prefer the strategy's proposals
-    finals.begin(
+    finals.choose(
         IntStream.range(0, 12)
             .mapToObj(i -> Trial.of(i, candidates.get(i), Report.of(i, List.of())))
             .toList());

@@ -114,7 +114,7 @@ class FinalsTest {
                         task -> task.finalist().number(), Task.ModelTraining::until, Math::max)))
         .isEqualTo(Map.of(0L, 50L, 1L, 50L, 2L, 100L, 3L, 200L, 4L, 1000L, -1L, 1000L));
     assertThat(done).allMatch(task -> task.until() - task.finalist().done() <= 300);
-    assertThat(finals.done()).isEqualTo(2400).isEqualTo(finals.total());
+    assertThat(finals.count().done()).isEqualTo(2400).isEqualTo(finals.count().total());
     assertThat(history).hasSize((int) PLAN.trials());
     assertThat(Objectives.PERPLEXITY.rank(Objectives.PERPLEXITY.deciding(history, 2)).all())
         .extracting(Ranking.Entry::step)
@@ -288,7 +288,7 @@ class FinalsTest {
     }
 
     assertThat(json.writeValueAsString(PLAN)).doesNotContain("yardstick");
-    assertThat(finals.done()).isEqualTo(1000).isEqualTo(finals.total());
+    assertThat(finals.count().done()).isEqualTo(1000).isEqualTo(finals.count().total());
     assertThat(finals.result().orElseThrow().winner().restarts()).isEqualTo(1);
     assertThat(history.get(0).result().failure()).isEqualTo("not finite");
     assertThat(history.get(history.size() - 1).result().number("time")).isEqualTo(40);
@@ -402,6 +402,6 @@ class FinalsTest {
     assertThat(done)
         .extracting(task -> task.work().name() + "-" + task.until())
         .doesNotHaveDuplicates();
-    assertThat(finals.total()).isEqualTo(2700);
+    assertThat(finals.count().total()).isEqualTo(2700);
   }
 }

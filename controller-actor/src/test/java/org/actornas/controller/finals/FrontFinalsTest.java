@@ -75,9 +75,9 @@ class FrontFinalsTest {
       history.addAll(effects.history());
       finals = pace.restored(OBJECTIVES, finals.snapshot());
     }
-    assertThat(finals.done())
-        .isLessThanOrEqualTo(finals.total())
-        .isGreaterThan(finals.total() - 51);
+    assertThat(finals.count().done())
+        .isLessThanOrEqualTo(finals.count().total())
+        .isGreaterThan(finals.count().total() - 51);
     return finals.result().orElseThrow();
   }
 

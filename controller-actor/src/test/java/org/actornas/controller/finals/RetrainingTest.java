@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.controller.schedule.ScriptedSearch;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
@@ -66,7 +66,7 @@ class RetrainingTest {
     List<Task> trainings = search.state.openTasks();
 
     search.finish(trainings.get(1));
-    SharedWeightsSchedule restored = ScriptedSearch.state(settings, false);
+    SearchSchedule restored = ScriptedSearch.state(settings, false);
     restored.restore(search.snapshot(), List.of());
     Trial line = search.history.get(search.history.size() - 1);
 

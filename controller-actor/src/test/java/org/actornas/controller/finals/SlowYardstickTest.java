@@ -82,7 +82,7 @@ class SlowYardstickTest {
     FinalStage finals = small.of(List.of(), yardstick, Objectives.REWARD, usual, budget);
     double now = 0;
     spend(budget, now, workers);
-    finals.begin(
+    finals.choose(
         IntStream.range(0, 9)
             .mapToObj(i -> Trial.of(i, Architecture.of(i), Report.of(i, List.of())))
             .toList());

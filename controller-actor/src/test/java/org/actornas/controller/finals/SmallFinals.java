@@ -41,7 +41,7 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
       Objectives objectives,
       FinalsPlan plan) {
     FinalStage finals = of(starts, yardstick, objectives, plan);
-    finals.begin(scored);
+    finals.choose(scored);
     return Optional.of(finals).filter(FinalStage::hasBegun);
   }
 

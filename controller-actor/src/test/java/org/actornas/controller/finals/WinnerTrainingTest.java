@@ -76,7 +76,7 @@ class WinnerTrainingTest {
   void the_steps_that_are_left_fall_with_each_lease_until_the_winner_is_trained() {
     FinalStage stage = stage();
     assertThat(List.of(stage.stepsLeft(1), stage.stepsLeft(2))).containsExactly(1800.0, 900.0);
-    stage.begin(SCORED);
+    stage.choose(SCORED);
     stage.plan(0);
 
     List<Double> left = new ArrayList<>();
@@ -93,7 +93,7 @@ class WinnerTrainingTest {
   @Test
   void a_resumed_search_that_has_dropped_its_time_keeps_the_planned_total() {
     FinalStage begun = stage();
-    begun.begin(SCORED);
+    begun.choose(SCORED);
     FinalsPlan timed = new FinalsPlan(1, List.of(new FinalsPlan.Stretch(100, 700)), 300, 1, 12);
     FinalStage stage = stage();
     stage.restore(new FinalStage.Snapshot(timed, begun.snapshot().all(), List.of(), 0));

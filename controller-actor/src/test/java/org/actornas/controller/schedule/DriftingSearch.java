@@ -89,7 +89,7 @@ final class DriftingSearch implements AutoCloseable {
 
   /** Returns the final candidates. The formula gets an architecture and the epoch. */
   List<Architecture> play(BiFunction<Architecture, Integer, Report> formula) {
-    SharedWeightsSchedule state = newState();
+    SearchSchedule state = newState();
     while (state.phase() != Phase.DERIVATION) {
       history.addAll(state.apply(next(state, formula)).history());
       if (isDisturbed) {
@@ -99,15 +99,15 @@ final class DriftingSearch implements AutoCloseable {
       }
     }
     List<Architecture> kept =
-        state.guidance(new Next.Sample(Next.Purpose.CANDIDATES, 0, 20)).kept();
+        state.loop().guidance(new Next.Sample(Next.Purpose.CANDIDATES, 0, 20)).kept();
     return new ControllerAction.Draw<>(
             1_000_000, 20, Next.Purpose.CANDIDATES, List.of(), List.of(), Optional.empty(), kept)
         .from(strategy).stream().map(SampledArchitecture::architecture).toList();
   }
 
-  private SharedWeightsSchedule newState() {
-    SharedWeightsSchedule state =
-        new SharedWeightsSchedule(
+  private SearchSchedule newState() {
+    SearchSchedule state =
+        new SearchSchedule(
             SmallSchedule.of(epochs, 3, 40, 1, new SearchSettings.Candidates(1, 1, 0)),
             false,
             1e-4f,
@@ -119,13 +119,14 @@ final class DriftingSearch implements AutoCloseable {
                 List.of(),
                 new ResultRules(false, true, Optional.empty(), Remedy.DIVERGED_SUPERNET),
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+            Optional.empty(),
             ScheduleLog.NONE);
-    state.learnFrom(stepsPerUpdate);
+    state.progress().learnFrom(stepsPerUpdate);
     return state;
   }
 
   private SearchEvent next(
-      SharedWeightsSchedule state, BiFunction<Architecture, Integer, Report> formula) {
+      SearchSchedule state, BiFunction<Architecture, Integer, Report> formula) {
     Next next = state.next(() -> true);
     if (next instanceof Next.Sample sample) {
       List<Architecture> drawn =

@@ -27,7 +27,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 
-/** Events that {@link SharedWeightsSchedule} rejects. */
+/** Events that {@link SearchSchedule} rejects. */
 class ImpossibleEventsTest {
   @Test
   void an_event_of_another_phase_is_rejected_and_changes_nothing() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link SharedWeightsSchedule} when training and evaluation overlap. */
+/** Tests {@link SearchSchedule} when training and evaluation overlap. */
 class OverlappedScheduleTest {
   private static ScriptedSearch search(int lag, int maxStaleness, long seed) {
     Asynchrony asynchrony = new Asynchrony(Schedule.OVERLAPPED, lag, maxStaleness, 2);
@@ -120,7 +120,7 @@ class OverlappedScheduleTest {
     }
   }
 
-  private static Optional<Task> waiting(SharedWeightsSchedule state, List<Task> leased) {
+  private static Optional<Task> waiting(SearchSchedule state, List<Task> leased) {
     return state.openTasks().stream()
         .filter(task -> !leased.contains(task))
         .min(Comparator.comparing(task -> !(task instanceof Task.Evaluation)));
@@ -162,7 +162,7 @@ class OverlappedScheduleTest {
         for (int step = 0; step < steps; step++) {
           search.step();
         }
-        SharedWeightsSchedule restored = search(2, 2, seed).state;
+        SearchSchedule restored = search(2, 2, seed).state;
         restored.restore(search.state.snapshot(), List.of());
         Phase phase = search.state.phase();
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests at which points {@link SharedWeightsSchedule} uses the policy and the memory buffer. */
+/** Tests at which points {@link SearchSchedule} uses the policy and the memory buffer. */
 class PolicyScheduleTest {
   @Test
   void every_epoch_takes_as_many_updates_as_asked_each_of_as_many_cells() {
@@ -109,7 +109,7 @@ class PolicyScheduleTest {
   void the_entropy_adds_to_the_reward_with_its_weight() {
     ScriptedSearch search =
         new ScriptedSearch(
-                new SharedWeightsSchedule(
+                new SearchSchedule(
                     ScriptedSearch.settings(0),
                     false,
                     0.25f,
@@ -121,6 +121,7 @@ class PolicyScheduleTest {
                         List.of(),
                         ResultRules.USUAL,
                         new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                    Optional.empty(),
                     ScheduleLog.NONE),
                 1)
             .play();

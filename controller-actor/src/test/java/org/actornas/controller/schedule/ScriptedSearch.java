@@ -37,8 +37,8 @@ import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
 
 /**
- * Runs a {@link SharedWeightsSchedule} with a simulated policy, workers and memory buffer. The
- * policy proposes the numbered {@link Cells} in order, and the workers finish in random order. All
+ * Runs a {@link SearchSchedule} with a simulated policy, workers and memory buffer. The policy
+ * proposes the numbered {@link Cells} in order, and the workers finish in random order. All
  * requests and events are recorded.
  */
 public final class ScriptedSearch {
@@ -54,7 +54,7 @@ public final class ScriptedSearch {
    */
   static final MemorySchedule MEMORY = new MemorySchedule(2, 3, 7, 2, 3, 5);
 
-  public final SharedWeightsSchedule state;
+  public final SearchSchedule state;
   final List<Next> asked = new ArrayList<>();
   final List<SearchEvent> events = new ArrayList<>();
   final List<Task> tasks = new ArrayList<>();
@@ -68,13 +68,13 @@ public final class ScriptedSearch {
   /**
    * @param seed determines the order in which workers finish
    */
-  public ScriptedSearch(SharedWeightsSchedule state, long seed) {
+  public ScriptedSearch(SearchSchedule state, long seed) {
     this.state = state;
     this.random = new SplittableRandom(seed);
   }
 
   /** Returns a search that continues from {@code other}, a copy of the current state. */
-  ScriptedSearch with(SharedWeightsSchedule other, long seed) {
+  ScriptedSearch with(SearchSchedule other, long seed) {
     ScriptedSearch next = new ScriptedSearch(other, seed);
     next.policyVersion = policyVersion;
     return next;
@@ -85,17 +85,17 @@ public final class ScriptedSearch {
     return new ScriptedSearch(state(lag, usesMemory), seed);
   }
 
-  static SharedWeightsSchedule state(int lag, boolean usesMemory) {
+  static SearchSchedule state(int lag, boolean usesMemory) {
     return state(settings(lag), usesMemory);
   }
 
-  public static SharedWeightsSchedule state(SearchSettings settings, boolean usesMemory) {
+  public static SearchSchedule state(SearchSettings settings, boolean usesMemory) {
     return state(settings, usesMemory, Optional.empty());
   }
 
-  static SharedWeightsSchedule state(
+  static SearchSchedule state(
       SearchSettings settings, boolean usesMemory, Optional<FinalsPlan> finals) {
-    return new SharedWeightsSchedule(
+    return new SearchSchedule(
         settings,
         usesMemory,
         0,
@@ -107,6 +107,7 @@ public final class ScriptedSearch {
             List.of(),
             ResultRules.USUAL,
             new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+        Optional.empty(),
         ScheduleLog.NONE);
   }
 

@@ -33,7 +33,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.ScheduleLog;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Subject;
@@ -303,8 +303,8 @@ final class Targets {
    * the part reaches the parser.
    */
   static Target checkpoint(Path run) throws IOException {
-    SharedWeightsSchedule search =
-        new SharedWeightsSchedule(
+    SearchSchedule search =
+        new SearchSchedule(
             new SearchSettings(
                 1,
                 new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
@@ -323,6 +323,7 @@ final class Targets {
                 List.of(),
                 ResultRules.USUAL,
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+            Optional.empty(),
             ScheduleLog.NONE);
     var _ = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -57,7 +57,7 @@ final class Invariants {
 
   /** Checks that the parts of a checkpoint belong together. */
   static void check(SearchPlan plan, Checkpoint saved) {
-    SharedWeightsSchedule state = plan.restored(saved.search());
+    SearchSchedule state = plan.restored(saved.search());
     same("restored search", state.snapshot().after(saved.search().effort()), saved.search());
     same("version of the policy", saved.policyVersion(), state.progress().policyVersion());
     same("size of the buffer", saved.buffer().entries().size(), state.progress().bufferSize());
@@ -101,7 +101,7 @@ final class Invariants {
 
   /** Checks that the search is complete, and that each task has taken effect once. */
   static void checkEnd(SearchPlan plan, Checkpoint saved) {
-    SharedWeightsSchedule state = plan.restored(saved.search());
+    SearchSchedule state = plan.restored(saved.search());
     int steps = plan.search().epochs() * plan.search().controller().steps();
     same("phase", state.phase(), Phase.DONE);
     same(

@@ -11,8 +11,8 @@ import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.ScheduleLog;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
@@ -109,8 +109,8 @@ record SearchPlan(ControllerSettings settings) {
   }
 
   /** Restores the search from a checkpoint. */
-  SharedWeightsSchedule restored(SearchSnapshot saved) {
-    SharedWeightsSchedule state = (SharedWeightsSchedule) settings.newSchedule(ScheduleLog.NONE);
+  SearchSchedule restored(SearchSnapshot saved) {
+    SearchSchedule state = settings.newSchedule(ScheduleLog.NONE);
     state.restore(saved, List.of());
     return state;
   }

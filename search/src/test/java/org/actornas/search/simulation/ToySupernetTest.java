@@ -25,7 +25,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.ScheduleLog;
-import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.WeightsProtocol;
@@ -254,8 +254,8 @@ class ToySupernetTest {
         architecture -> Optional.empty());
   }
 
-  private static SharedWeightsSchedule newSearch() {
-    return new SharedWeightsSchedule(
+  private static SearchSchedule newSearch() {
+    return new SearchSchedule(
         new SearchSettings(
             1,
             new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
@@ -274,6 +274,7 @@ class ToySupernetTest {
             List.of(),
             ResultRules.USUAL,
             new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+        Optional.empty(),
         ScheduleLog.NONE);
   }
 

@@ -2,7 +2,6 @@ package org.actornas.search.migration.journal;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.schedule.ControllerSteps;
 import org.actornas.controller.schedule.PolicyProgress;
@@ -75,7 +74,7 @@ public record FinishedEpochs(
                 + candidates.size()),
         buffer().entries().size(),
         EpochStatistics.NONE,
-        SearchSnapshot.Phases.of(
+        SearchSnapshot.Phases.withCandidates(
             SharedTraining.Snapshot.idle(
                 epochs, new SharedTraining.Planned(epochs, minibatches), pushes),
             new PolicyProgress.Snapshot(
@@ -85,7 +84,7 @@ public record FinishedEpochs(
                 steps,
                 (long) epochs * settings.controller().steps(),
                 new ControllerSteps.Snapshot(List.of(), List.of())),
-            ClosingPhases.Snapshot.withCandidates(candidates)),
+            candidates),
         evaluated.stream()
             .filter(line -> line.epoch() == epochs)
             .min(Objectives.PERPLEXITY.bestFirst()),

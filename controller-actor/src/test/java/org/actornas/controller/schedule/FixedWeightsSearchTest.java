@@ -34,11 +34,11 @@ import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 
 /** One epoch of trials on trained weights, as shrink has it. */
-class TrainedWeightsTest {
+class FixedWeightsSearchTest {
   private final List<Trial> history = new ArrayList<>();
-  private SharedWeightsSchedule schedule = schedule();
+  private SearchSchedule schedule = schedule();
 
-  private static SharedWeightsSchedule schedule() {
+  private static SearchSchedule schedule() {
     SearchSettings settings =
         new SearchSettings(
             1,
@@ -57,7 +57,7 @@ class TrainedWeightsTest {
             List.of(),
             new ResultRules(false, true, Optional.empty(), Remedy.DIVERGED_SUPERNET),
             new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE));
-    return new SharedWeightsSchedule(settings, false, 0, subject, ScheduleLog.NONE);
+    return new SearchSchedule(settings, false, 0, subject, Optional.empty(), ScheduleLog.NONE);
   }
 
   private Task begin() {

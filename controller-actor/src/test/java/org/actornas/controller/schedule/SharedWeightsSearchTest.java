@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SharedWeightsScheduleTest {
+class SharedWeightsSearchTest {
   @Test
   void an_epoch_goes_through_its_phases_and_the_last_leads_to_the_derivation() {
     ScriptedSearch search = ScriptedSearch.of(0, true, 1);
@@ -174,7 +174,7 @@ class SharedWeightsScheduleTest {
   void candidates_race_in_tasks_of_the_chosen_size() {
     ScriptedSearch search = ScriptedSearch.of(0, false, 5).playTo(Phase.DERIVATION);
     search.step();
-    SharedWeightsSchedule state = search.state;
+    SearchSchedule state = search.state;
     List<Task> races = state.openTasks();
 
     Effects second =
@@ -187,7 +187,7 @@ class SharedWeightsScheduleTest {
         .containsExactly(tuple(3L, 50.0), tuple(4L, 40.0), tuple(5L, 60.0));
     assertThat(state.best().orElseThrow().architecture())
         .isEqualTo(races.get(1).architectures().get(1));
-    SharedWeightsSchedule restored = ScriptedSearch.state(0, false);
+    SearchSchedule restored = ScriptedSearch.state(0, false);
     restored.restore(state.snapshot(), List.of());
     assertThat(restored.openTasks()).containsExactly(races.get(0), races.get(2));
   }
@@ -285,7 +285,7 @@ class SharedWeightsScheduleTest {
     ScriptedSearch search = ScriptedSearch.of(lag, usesMemory, seed);
     while (search.state.phase() != Phase.DONE) {
       search.step();
-      SharedWeightsSchedule restored = ScriptedSearch.state(lag, usesMemory);
+      SearchSchedule restored = ScriptedSearch.state(lag, usesMemory);
 
       restored.restore(search.state.snapshot(), List.of());
 
@@ -304,7 +304,7 @@ class SharedWeightsScheduleTest {
         new ScriptedSearch(
                 ScriptedSearch.state(ScriptedSearch.settings(EPOCHS, asynchrony), true), 1)
             .playTo(end);
-    SharedWeightsSchedule longer =
+    SearchSchedule longer =
         ScriptedSearch.state(ScriptedSearch.settings(EPOCHS + 2, asynchrony), true);
 
     longer.restore(ended.state.snapshot(), List.of());
