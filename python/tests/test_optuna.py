@@ -196,12 +196,16 @@ class TranslationTest(SearchCase):
             (plain, "utf-8"),
             (plain.replace(",", ", "), "utf-8-sig"),
             (plain.replace(",", "\t"), "utf-16"),
-            (german, "cp1252"),
+            (german, "utf-32"),
             ("sep=;\n" + german, "utf-8"),
         ):
             with self.subTest(encoding):
                 Path("runs.csv").write_bytes(text.encode(encoding))
                 self.assertEqual(self.entries("runs.csv"), expected)
+        for encoding, advice in ("cp1252", "WINDOWS-1252"), ("utf-16-le", "UTF-16LE"):
+            Path("runs.csv").write_bytes(german.encode(encoding))
+            with self.assertRaisesRegex(actornas.ConfigurationError, rf"runs.csv, line \d, .* iconv -f {advice} "):
+                self.entries("runs.csv")
         Path("runs.csv").write_text(plain, encoding="utf-8")
         frame = pandas.read_csv("runs.csv")
         self.assertEqual(self.entries(frame), expected)

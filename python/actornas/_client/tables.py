@@ -11,6 +11,12 @@ from pathlib import Path
 
 from .launcher import ConfigurationError
 
+_MARKS = {
+    codecs.BOM_UTF32_LE: "utf-32",
+    codecs.BOM_UTF32_BE: "utf-32",
+    codecs.BOM_UTF16_LE: "utf-16",
+    codecs.BOM_UTF16_BE: "utf-16",
+}
 _TOP_LINES = 50
 _INTEGER = re.compile(r"[-+]?\d+([eE][-+]?\d+)?")
 _THOUSANDS = re.compile(r"[-+]?[1-9]\d{0,2}[.,]\d{3}")
@@ -68,11 +74,16 @@ def _text(file: Path) -> str:
         data = file.read_bytes()
     except OSError as error:
         raise ConfigurationError(f"results is {file}, which cannot be read: {error.strerror}.") from None
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return data.decode("utf-16", errors="replace")
-    if data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0")) or b"\0" in data:
-        raise ConfigurationError(f"results is {file}, which is no text. Save the sheet as CSV, or pass a data frame.")
+    encoding = next((name for mark, name in _MARKS.items() if data.startswith(mark)), "utf-8-sig")
     try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        return data.decode("cp1252", errors="replace")
+        text = data.decode(encoding)
+    except UnicodeDecodeError as error:
+        text = error.object[: error.start].decode(error.encoding) + "\0"  # no text has a NUL either
+    if "\0" in text:
+        line = len(text[: text.index("\0") + 1].splitlines())
+        likely = "UTF-16LE" if b"\0" in data else "WINDOWS-1252"
+        raise ConfigurationError(
+            f"results: {file}, line {line}, is not UTF-8. Save the sheet as CSV in UTF-8, "
+            f"or convert it from its encoding, such as: iconv -f {likely} -t UTF-8 OLD > NEW"
+        )
+    return text
