@@ -69,6 +69,7 @@
     <htm.version>3.1.1</htm.version>
     <jsvg.version>2.2.0</jsvg.version>
     <fastcsv.version>4.4.1</fastcsv.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <hipparchus.version>5.0</hipparchus.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -404,6 +405,11 @@
         <groupId>com.github.weisj</groupId>
         <artifactId>jsvg</artifactId>
         <version>${jsvg.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -36,9 +36,6 @@ public final class OneStageProcess {
 
   private static final int SECONDS = 100;
 
-  /** Perl's library and the dictionary GCIDE have a few bytes of Latin-1. */
-  static final String ANY_BYTES = "--set=corpus.formats=complete";
-
   private OneStageProcess() {}
 
   /** Measures one text, which is named as for {@code --text}. */
@@ -110,7 +107,6 @@ public final class OneStageProcess {
             "--workers=1",
             "--seed=" + seed,
             "--lookup",
-            ANY_BYTES,
             "--set=corpus.max-scored-tokens=0");
     JsonNode model = search.requiredAt("/finals/winner");
     return Result.of("Longer training", "%s, %d s, seed %d".formatted(text, seconds, seed))
@@ -173,8 +169,7 @@ public final class OneStageProcess {
             "--recipe=one-stage",
             "--time=" + SECONDS + "s",
             "--workers=1",
-            "--seed=" + seed,
-            ANY_BYTES);
+            "--seed=" + seed);
     return WorthProcess.run(
         runs, name + "-" + seed, Stream.concat(common, Stream.of(options)).toArray(String[]::new));
   }

@@ -61,17 +61,8 @@ public final class WritingProcess {
             "--lookup",
             "--time=60s",
             "--seed=4",
-            OneStageProcess.ANY_BYTES,
             "--set=finals.yardstick=same-time");
-    unused =
-        WorthProcess.run(
-            runs,
-            "parts",
-            path,
-            "--recipe=parts",
-            "--time=60s",
-            "--seed=5",
-            OneStageProcess.ANY_BYTES);
+    unused = WorthProcess.run(runs, "parts", path, "--recipe=parts", "--time=60s", "--seed=5");
     List<Result> results = new ArrayList<>(judge(text + ", one-stage", runs.resolve("one-stage")));
     results.addAll(judge(text + ", parts", runs.resolve("parts")));
     return results;

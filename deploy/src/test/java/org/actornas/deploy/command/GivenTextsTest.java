@@ -48,18 +48,16 @@ class GivenTextsTest {
   }
 
   @Test
-  void validate_gives_advice_for_a_text_without_spaces_and_writes_nothing() throws IOException {
+  void validate_warns_about_a_text_and_writes_nothing() throws IOException {
     Path text =
         Files.writeString(
             folder.resolve("book.txt"), "\u6211\u4EEC\u559C\u6B22\u8BFB\u4E66\n".repeat(30_000));
 
-    Ended words = nas("validate --quiet --out=@/runs --data=@/book.txt");
-    Ended characters =
-        nas("validate --quiet --out=@ --data=@/book.txt --set=corpus.tokens=characters");
+    Ended ended =
+        nas("validate --quiet --out=@/runs --data=@/book.txt --set=corpus.tokens=characters");
 
-    assertThat(List.of(words.code(), characters.code())).containsOnly(0);
-    assertThat(words.err()).startsWith("warning: ").contains("--set corpus.tokens=characters");
-    assertThat(characters.err())
+    assertThat(ended.code()).isZero();
+    assertThat(ended.err())
         .startsWith("warning: Of the test split, 100.0 % repeats")
         .hasLineCount(1);
     assertThat(folder.toFile().listFiles()).containsExactly(text.toFile());

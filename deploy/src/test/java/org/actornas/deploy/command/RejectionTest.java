@@ -177,12 +177,12 @@ class RejectionTest {
 
     Ended config = SmallSearch.plain("validate", "--config", file.toString());
     assertThat(config.code()).isEqualTo(ExitCode.CONFIGURATION.code());
-    assertThat(config.err()).contains(file + " is not UTF-8: line 1 has the byte 0xE9");
+    assertThat(config.err()).contains(file + " line 1 is not UTF-8");
 
     Files.write(file, "# caf\u00E9\n0 0 1".getBytes(StandardCharsets.ISO_8859_1));
     Ended cell = SmallSearch.plain("export", "--format=ints", file.toString());
     assertThat(cell.code()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(cell.err()).contains(file + " is not UTF-8: line 1 has the byte 0xE9");
+    assertThat(cell.err()).contains(file + " line 1 is not UTF-8");
   }
 
   @Test

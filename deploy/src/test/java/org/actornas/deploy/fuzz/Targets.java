@@ -214,10 +214,11 @@ final class Targets {
             new Target.Sample(
                 "SUBWORDS",
                 lines.repeat(1 + 2000 / lines.length()).getBytes(StandardCharsets.UTF_8)),
-            new Target.Sample("WORDS", packed.toByteArray())),
+            new Target.Sample("WORDS.gz", packed.toByteArray())),
         Set.of(CorpusException.class),
-        (tokens, bytes) -> {
-          Path book = Files.write(folder.resolve("book.txt"), bytes);
+        (name, bytes) -> {
+          Path book = Files.write(folder.resolve(name), bytes);
+          String tokens = name.replace(".gz", "");
           Reading reading =
               new Reading(
                   tokens.equals("SUBWORDS") ? 260 : 5,

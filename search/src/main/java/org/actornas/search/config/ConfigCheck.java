@@ -44,6 +44,9 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
             origin == Origin.ACCEPTED ? merged : withoutSecrets(withCommandAsList(merged)));
     Optional<SearchConfig> read = SearchKeys.read(values, problems);
     boolean isNew = origin == Origin.USER && layers.stored.isEmpty();
+    if (isNew) {
+      Typos.unintendedTexts(values, messages.reader()::warn);
+    }
     if (isNew || (read.isPresent() && changesDecisions(values))) {
       read.flatMap(ConfigLimits::exceededBy)
           .ifPresent(

@@ -15,11 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.Reading;
-import org.actornas.text.file.Utf8;
+import org.actornas.text.file.TextFile;
 
 /**
  * Reads the sources of a configuration. Each source overrides those before it: reference.conf, a
@@ -109,7 +110,7 @@ public final class ConfigSources {
   public ConfigSources run(Path path) {
     fileOrigin = ConfigCheck.Origin.RUN;
     try {
-      untrusted(Utf8.read(path), path.toString(), List.of("nas.cluster"));
+      untrusted(TextFile.read(path), path.toString(), List.of("nas.cluster"));
       if (layers.file.root().containsKey("akka")) {
         messages.note(
             Diagnostic.note(
@@ -308,14 +309,11 @@ public final class ConfigSources {
       boolean isHocon =
           value.matches("(?s)[\\[{\"].*")
               && !(path.equals(ConfigCheck.COMMAND) && isCommandLine(value));
-      String start = path + " = ";
-      String checked =
-          messages.reader().checked(start + (isHocon ? value : "\"\""), name + " " + key);
-      ConfigValue parsed =
-          isHocon
-              ? WrittenValue.parsed(checked.substring(start.length()), option)
-              : WrittenValue.plain(value, option);
-      layers.assignments = layers.assignments.withValue(path, parsed);
+      Supplier<ConfigValue> parsed =
+          () -> isHocon ? WrittenValue.parsed(value, option) : WrittenValue.plain(value, option);
+      layers.assignments =
+          HoconReader.withinNesting(
+              name + " " + key, () -> layers.assignments.withValue(path, parsed.get()));
     } catch (ConfigException e) {
       messages.report(option, e);
     }

@@ -12,51 +12,36 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.Diagnostic;
-import org.actornas.search.config.HoconScan.Typed;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.file.TextFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses HOCON as editors save it, within the {@link ConfigLimits}, and collects warnings about
- * {@link Typos}. Its methods report invalid text with a {@link ConfigException}.
+ * Parses HOCON within the {@link ConfigLimits}, and collects warnings. Its methods report invalid
+ * text with a {@link ConfigException}.
  */
 final class HoconReader {
-  /** The start of a correct setting, which looks like a mistyped value after an unclosed list. */
-  private static final Pattern SETTING = Pattern.compile("[\\w.-]+\\s+[={]\\s");
-
-  private static final int MAX_WARNINGS = 20;
-
-  /** A number such as -.5, which Typesafe Config takes for a text. */
-  private static final Pattern SHORT_FRACTION = Pattern.compile("-\\.\\d+([eE][+-]?\\d+)?");
+  private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
   private final Set<Diagnostic> warnings = new LinkedHashSet<>();
 
-  /** The first warnings about the texts that were read. */
   List<Diagnostic> warnings() {
-    return warnings.size() <= MAX_WARNINGS
-        ? List.copyOf(warnings)
-        : Stream.concat(
-                warnings.stream().limit(MAX_WARNINGS),
-                Stream.of(
-                    Diagnostic.warning(
-                        "config-typo", "and %,d more".formatted(warnings.size() - MAX_WARNINGS))))
-            .toList();
+    return List.copyOf(warnings);
   }
 
   /** Parses a file of the user, and the files that it includes. */
@@ -83,44 +68,40 @@ final class HoconReader {
     // HOCON ends a line only at a line feed, so a comment would swallow all that follows it.
     String text =
         hocon.contains("\n") ? hocon.replaceAll("\r+\n|\r", "\n") : hocon.replaceAll("\\R", "\n");
-    return ConfigFactory.parseString(
-        checked(text, origin),
-        ConfigParseOptions.defaults().setOriginDescription(origin).setIncluder(includer));
+    ConfigParseOptions options =
+        ConfigParseOptions.defaults().setOriginDescription(origin).setIncluder(includer);
+    return withinNesting(origin, () -> ConfigFactory.parseString(text, options));
   }
 
-  /**
-   * Checks the nesting of a text, and collects its warnings. Returns the text with its numbers in a
-   * form that the parser knows.
-   */
-  String checked(String text, String origin) {
-    ConfigOrigin whole = ConfigOriginFactory.newSimple(origin);
-    List<Typed> fractions = new ArrayList<>();
+  /** Runs a parser, and rejects a result that is too deep for the recursive code that reads it. */
+  static Config withinNesting(String origin, Supplier<Config> parser) {
+    ConfigOrigin place = ConfigOriginFactory.newSimple(origin);
+    String tooDeep =
+        "the text is nested too deeply: expected at most %d groups and lists inside each other"
+            .formatted(ConfigLimits.NESTING);
     try {
-      HoconScan.scan(
-          text,
-          typed -> {
-            Typos.in(typed)
-                .filter(typo -> !SETTING.matcher(typed.source()).lookingAt())
-                .ifPresent(
-                    typo -> warn(ConfigProblem.place(whole.withLineNumber(typed.line())), typo));
-            if (!typed.isKey() && SHORT_FRACTION.matcher(typed.source()).matches()) {
-              fractions.add(typed);
-            }
-          });
-    } catch (HoconScan.TooDeepException e) {
-      throw new ConfigException.Parse(whole.withLineNumber(e.line), e.getMessage(), e);
+      Config parsed = parser.get();
+      // Only the rendered form shows the inside of values that are not resolved yet.
+      if (depth(parsed.root().render(ConfigRenderOptions.concise())) > ConfigLimits.NESTING + 1) {
+        throw new ConfigException.Parse(place, tooDeep);
+      }
+      return parsed;
+    } catch (StackOverflowError e) {
+      throw new ConfigException.Parse(place, tooDeep, e);
     }
-    fractions.sort(Comparator.comparingInt(Typed::offset));
-    StringBuilder result = new StringBuilder();
-    int copied = 0;
-    for (Typed fraction : fractions) {
-      String source = fraction.source();
-      boolean isArgument = fraction.path().endsWith(Typos.COMMAND);
-      result.append(text, copied, fraction.offset());
-      result.append(isArgument ? '"' + source + '"' : source.replace("-.", "-0."));
-      copied = fraction.offset() + source.length();
+  }
+
+  private static int depth(String json) {
+    int depth = 0;
+    int deepest = 0;
+    for (int c : QUOTED.matcher(json).replaceAll("").chars().toArray()) {
+      if (c == '{' || c == '[') {
+        deepest = Math.max(deepest, ++depth);
+      } else if (c == '}' || c == ']') {
+        depth--;
+      }
     }
-    return result.append(text, copied, text.length()).toString();
+    return deepest;
   }
 
   void warn(String place, String sentence) {

@@ -101,12 +101,16 @@ final class WrittenValue {
 
   /**
    * Whether a value was written as a number. Typesafe Config reads an integer beyond 64 bits as a
-   * string without quotes, and only the class of a string says whether it had quotes.
+   * string without quotes.
    */
   private static boolean isNumber(ConfigValue leaf) {
     return leaf.valueType() == ConfigValueType.NUMBER
-        || (leaf.getClass().getSimpleName().equals("Unquoted")
-            && INTEGER.matcher(text(leaf)).matches());
+        || (isUnquoted(leaf) && INTEGER.matcher(text(leaf)).matches());
+  }
+
+  /** Whether a value is one word without quotes. Only the class of a string says so. */
+  static boolean isUnquoted(ConfigValue leaf) {
+    return leaf.getClass().getSimpleName().equals("Unquoted");
   }
 
   private static String write(ConfigValue value, Function<ConfigValue, String> leaves) {

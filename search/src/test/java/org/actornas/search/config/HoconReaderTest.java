@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.protocol.architecture.JsonLiteral;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +29,7 @@ class HoconReaderTest {
         List.of(
             ("\uFEFF" + TEXT).getBytes(UTF_8),
             TEXT.getBytes(UTF_16),
-            TEXT.getBytes(UTF_16LE),
+            ("\uFEFF" + TEXT).getBytes(UTF_16LE),
             TEXT.replace("\n", "\r").getBytes(UTF_8),
             TEXT.replace("\n", "\r\n").getBytes(UTF_8),
             TEXT.replace("\n", "\u2028").getBytes(UTF_8),
@@ -55,6 +54,8 @@ class HoconReaderTest {
             Configs.file(folder, "nas " + "{ a ".repeat(5000)),
             Configs.file(folder, "nas" + ".a".repeat(5000) + " = 1"),
             Configs.file(folder, "include \"s.conf\""),
+            new ConfigSources()
+                .text("nas.run.seed = ${x} " + "[".repeat(65) + "]".repeat(65), "it"),
             new ConfigSources().assignment("run.seed=" + lists),
             new ConfigSources().assignment("a.".repeat(5000) + "a=1"),
             new ConfigSources().text("nas.run.seed = " + lists, "submitted"))) {
@@ -116,24 +117,6 @@ class HoconReaderTest {
     ConfigSources other = new ConfigSources().file(folder.resolve("s.conf"));
     assertThat(other.assignment("run.strategy=evolution").resolve().settings().space().size())
         .isEqualTo(101);
-  }
-
-  @Test
-  void a_negative_fraction_without_a_zero_is_a_number_but_stays_as_written_in_a_command()
-      throws Exception {
-    String decisions = "{ name = x, choices = [-.5, [-.25e+1], \"-.5\", -.5x] }";
-
-    for (ConfigSources sources :
-        List.of(
-            Configs.file(folder, Configs.text(decisions, "[p, -.5, -.5e+3]")),
-            new ConfigSources()
-                .text(Configs.text("", "p -.5 \"-.5e+3\""), "submitted")
-                .assignment("search-space.decisions=[" + decisions + "]"))) {
-      SearchConfig settings = sources.resolve().settings();
-      assertThat(settings.space().decisions().get(0).choices())
-          .containsExactly(-0.5, new JsonLiteral("[-0.25e+1]"), "-.5", "-.5x");
-      assertThat(settings.evaluation().program().command()).containsExactly("p", "-.5", "-.5e+3");
-    }
   }
 
   @Test

@@ -20,33 +20,15 @@ class TyposTest {
       quoteCharacter = '`',
       textBlock =
           """
-          [False, 1] => "False" => Write false
-          [None, 1] => "None" => Write null
-          [{ bias = True }] => {"bias":"True"} => Write true
-          [.5, 1] => ".5" => Write 0.5
-          [5., 1] => 5 => Write 5.0
-          [007, 1] => 7 => Write "007"
-          [10_000, 1] => "10_000" => Write 10000
-          [1_024, 1] => "1_024" => Write 1024
-          [0.000_1, 1] => "0.000_1" => Write 0.0001
-          [1.e3, 1] => 1000 => Write 1.0e3
-          [inf, 1] => "inf" => Write a decimal number
-          ['adam', 1] => "'adam'" => Write "adam"
-          [(64, 32), (8,)] => "(64" => Write square brackets
-          [1 2 3] => "1 2 3" => Put commas between choices
-          [1; 2] => "1; 2" => Put commas between choices
-          ["a" "b", c] => "a b" => Put commas between choices
-          [[64] [32], [8]] => [64,32] => Put a comma between the brackets
-          "1,2,3" => "1,2,3" => write a list
-          ["adam, sgd"] => "adam, sgd" => write a list
-          [range(1, 10)] => "range(1" => List each choice
-          range(5) => "range(5)" => List each choice
-          [1..5] => "1..5" => List each choice
-          [1-5] => "1-5" => List each choice
-          [“adam”, 1] => "“adam”" => curly quotes
-          [−1, 1] => "−1" => U+2212 (minus sign)
-          [1，2] => "1，2" => U+FF0C (fullwidth comma)
-          [2], choices = [1] => 1 => only the last value counts
+          [False, 1] => "False" => as in JSON
+          [None, 1] => "None" => as in JSON
+          [{ bias = True }] => {"bias":"True"} => as in JSON
+          [.5, 1] => ".5" => as in JSON
+          [-.5, 1] => "-.5" => as in JSON
+          [(64, 32), (8,)] => "(64" => as in JSON
+          ['adam', 1] => "'adam'" => single or curly quotes
+          ['a b', 1] => "'a b'" => single or curly quotes
+          [“adam”, 1] => "“adam”" => single or curly quotes
           """)
   void a_mistyped_choice_keeps_its_meaning_and_gets_a_warning(
       String choices, String first, String advice) throws Exception {
@@ -65,7 +47,7 @@ class TyposTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "[\"False\", \"None\", \".5\", \"007\", \"'a'\", \"a b\", \"1,2\", \"(1)\", \"“a”\"]",
+        "[\"False\", \"None\", \".5\", \"007\", \"a b\", \"1,2\", \"(1)\", \"it’s\"]",
         "[none, 3x3, 64-32, 1cycle, conv_3, -1, 0, 0.5, 1e-3, ../data, größe]",
         "[\n1 # True, [1 2\n2 // None\n]",
         "[[64], [64, 32], { a = 1, b { c = [1] } }]",
@@ -82,25 +64,12 @@ class TyposTest {
       quoteCharacter = '`',
       textBlock =
           """
-          [python3 train.py] => is one argument
-          ["python3 train.py"] => is one argument
-          [p, "--lr 0.1"] => is one argument
-          ['python3', 'train.py'] => Write "python3"
-          sh -c "echo a" => loses its double quotes
-          "p “a b”" => curly quotes
+          ['python3', 'train.py'] => 'python3' has single or curly quotes
+          "p --name=“a”" => --name=“a” has single or curly quotes
+          "p “a b”" => “a has single or curly quotes
           """)
   void a_mistyped_command_gets_a_warning(String command, String advice) throws Exception {
     assertThat(Configs.withCommand(folder, command).notes()).first().asString().contains(advice);
-  }
-
-  @Test
-  void two_decisions_without_a_comma_get_a_warning() throws Exception {
-    assertThat(
-            Configs.withDecisions(folder, "{ name = a, choices = [1] } { name = b, choices = [1] }")
-                .notes())
-        .singleElement()
-        .asString()
-        .contains("is merged into one value");
   }
 
   @Test
@@ -114,17 +83,14 @@ class TyposTest {
         .map(Diagnostic::line)
         .singleElement()
         .asString()
-        .startsWith("warning: --set search-space.decisions: None reaches the program as a text");
+        .contains("--set search-space.decisions", "None reaches the program as a text");
   }
 
   @Test
   void an_error_comes_with_the_warnings_that_may_explain_it() {
-    assertThatThrownBy(() -> Configs.withDecisions(folder, "{ name = x, choices = range(1, 9) }"))
-        .hasMessageContaining("not a range or a formula");
-    assertThatThrownBy(() -> Configs.withDecisions(folder, "{ name = x[0], choices = [1] }"))
-        .hasMessageContaining("x[0] has brackets");
+
     assertThatThrownBy(() -> Configs.file(folder, "nas.run.strategy = “random”").resolve())
-        .hasMessageContaining("s.conf:1: “random” has curly quotes");
+        .hasMessageContaining("s.conf:1: “random” has single or curly quotes");
   }
 
   private ResolvedConfig withCommandLine(String line) throws Exception {

@@ -1,7 +1,9 @@
 package org.actornas.text.corpus;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.zip.ZipException;
 import org.actornas.text.file.InvalidTextException;
 
 /**
@@ -18,9 +20,15 @@ public class CorpusException extends RuntimeException {
   }
 
   static CorpusException unreadable(String name, IOException e) {
-    return new CorpusException(
-        e instanceof InvalidTextException ? e.getMessage() + "." : "cannot read " + name + ": " + e,
-        e);
+    String message =
+        switch (e) {
+          case InvalidTextException _ -> e.getMessage() + ".";
+          case ZipException _, EOFException _ ->
+              name
+                  + " is not a complete gzip file. Copy it again, or remove .gz from its name if it is unpacked.";
+          default -> "cannot read " + name + ": " + e;
+        };
+    return new CorpusException(message, e);
   }
 
   /** Adds the {@linkplain Corpus#doubt doubt} about the text, which may be the real cause. */

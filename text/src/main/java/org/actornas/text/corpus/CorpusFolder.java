@@ -34,23 +34,22 @@ public final class CorpusFolder {
   /** Reads the corpus into the vocabulary of a trained model, if one is given. */
   public static Corpus load(Path path, Reading reading, Optional<Vocabulary> known) {
     List<String> doubts = new ArrayList<>();
-    List<String> notes = new ArrayList<>();
-    List<NumberedText> splits = splits(path, reading, doubts, notes);
+    String note = "";
+    List<NumberedText> splits = splits(path, reading, doubts);
     NumberedText train = splits.get(0);
     if (reading.splits() == Reading.Splits.DISTINCT) {
       Copies copies =
           Copies.inTraining(
               nameOf(path), Lines.of(train), Lines.of(splits.get(1)), Lines.of(splits.get(2)));
       train = copies.removedFrom(train);
-      notes.add(copies.sentence());
+      note = copies.sentence().strip();
     }
-    String note = String.join("", notes).strip();
     return new CorpusText(nameOf(path), train, splits.get(1), splits.get(2))
         .tokenize(
             reading,
             known,
             Misreadings.joined(doubts),
-            Optional.of(note).filter(any -> !note.isEmpty()),
+            Optional.of(note).filter(text -> !text.isEmpty()),
             new TextFiles(path, files(path)));
   }
 
@@ -58,20 +57,14 @@ public final class CorpusFolder {
     return Objects.toString(path.toAbsolutePath().normalize().getFileName(), "/");
   }
 
-  private static List<NumberedText> splits(
-      Path path, Reading reading, List<String> doubts, List<String> notes) {
+  private static List<NumberedText> splits(Path path, Reading reading, List<String> doubts) {
     List<NumberedText> texts = new ArrayList<>();
     List<Path> files = SplitFiles.of(path);
     if (files.size() > 1) {
-      SplitFiles.unreadParts(path, files).map(reading::tolerated).ifPresent(doubts::add);
+      SplitFiles.unreadParts(path, files).ifPresent(reading::reject);
     }
     for (Path file : files) {
-      NumberedText text = Text.read(file, reading, Text.FIELD_OPTION, doubts::add);
-      Misreadings.ofWords(text, reading.tokens()).ifPresent(doubts::add);
-      if (texts.isEmpty()) {
-        Misreadings.ofLosses(file, text).ifPresent(notes::add);
-      }
-      texts.add(text);
+      texts.add(Text.read(file, reading, Text.FIELD_OPTION, doubts::add));
     }
     try {
       return texts.size() == 1 ? Splitter.split(texts.get(0), reading.splits()) : texts;

@@ -90,7 +90,7 @@ final class JsonRecords implements Records {
   }
 
   /** Whether some characters begin with an object that has a text or a conversation. */
-  boolean beginsWithText(String start) throws IOException {
+  boolean beginsWithText(String start) {
     try (JsonParser json = factory().createParser(start)) {
       if (json.nextToken() == JsonToken.START_ARRAY) {
         json.nextToken();
@@ -100,7 +100,7 @@ final class JsonRecords implements Records {
       }
       var _ = text(json);
       return hasRecord(start, true);
-    } catch (JsonProcessingException | CorpusException e) {
+    } catch (IOException | CorpusException e) {
       return false;
     }
   }

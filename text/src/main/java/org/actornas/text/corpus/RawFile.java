@@ -1,19 +1,17 @@
 package org.actornas.text.corpus;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.actornas.text.document.Documents;
-import org.actornas.text.file.InvalidTextException;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
@@ -21,6 +19,12 @@ import org.actornas.text.subword.Subwords;
 /** Reads the text of one file as it is, without splitting it into words. */
 final class RawFile {
   private static final Pattern RECORDS = Pattern.compile("(?i).*\\.(jsonl|ndjson)(\\.gz)?");
+
+  /** The control characters that not even the output of a terminal has. */
+  private static final Pattern CONTROL = Pattern.compile("[\\x01-\\x06\\x0E-\\x19]");
+
+  /** Random bytes have twice this share of them. */
+  private static final double BINARY_SHARE = 0.03;
 
   /** The heap that a byte of text needs until it has become tokens. */
   private static final int HEAP_PER_BYTE = 8;
@@ -38,16 +42,17 @@ final class RawFile {
    * The text of a file, as UTF-8.
    *
    * @param hasConversations whether it comes from records of conversations
+   * @param misreading why the text is probably not what the user means
    */
   @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-  record Content(byte[] bytes, boolean hasConversations) {}
+  record Content(byte[] bytes, boolean hasConversations, Optional<String> misreading) {}
 
   private RawFile() {}
 
   /**
    * Reads a file that the user has named, as UTF-8.
    *
-   * @param doubts receives a warning if invalid bytes have been replaced, or the format is in doubt
+   * @param doubts receives a warning if the format is in doubt
    * @throws CorpusException if the file cannot be read or decoded, or is empty
    */
   static Content named(Path file, Reading reading, Consumer<String> doubts) {
@@ -72,46 +77,36 @@ final class RawFile {
   static Content read(Path file, boolean isNamed, Reading reading, Consumer<String> doubts)
       throws IOException {
     String name = file.toString();
-    List<Content> result = new ArrayList<>();
-    TextFile.read(
-        file,
-        true,
-        Optional.of(doubts).filter(any -> reading.repairsBytes()),
-        characters -> {
-          Optional<Records> records =
-              records(file, TextFile.beginning(characters), isNamed, reading, doubts);
-          byte[] text = text(name, characters, records, reading);
-          result.add(new Content(text, records.filter(Records::hasConversations).isPresent()));
-        });
-    return result.get(0);
+    try (BufferedReader characters = reading.open(file)) {
+      Optional<Records> records =
+          records(file, TextFile.beginning(characters), isNamed, reading, doubts);
+      byte[] text = text(name, characters, records, reading);
+      String start = new String(text, 0, Math.min(text.length, Text.START), StandardCharsets.UTF_8);
+      return new Content(
+          text,
+          records.filter(Records::hasConversations).isPresent(),
+          Misreadings.of(name, start, records.isPresent(), reading, Text.FIELD_OPTION));
+    }
   }
 
   /** Passes each record of a file to {@code rows}, or else each line. Returns true for records. */
   static boolean forEachRow(
       Path file, Reading reading, Consumer<String> doubts, Consumer<String> rows)
       throws IOException {
-    String start = TextFile.beginning(file);
-    Optional<Records> records = records(file, start, true, reading, doubts);
-    Optional<String> fault =
-        Misreadings.ofRawFile(file, start.getBytes(StandardCharsets.UTF_8), reading);
-    if (records.isEmpty() && !reading.textField().isEmpty() && fault.isPresent()) {
-      throw new CorpusException(
-          fault.get() + " To read each line as it is, give " + Text.FIELD_OPTION + "=");
+    try (BufferedReader characters = TextFile.open(file, false, false)) {
+      String start = TextFile.beginning(characters);
+      Optional<Records> records = records(file, start, true, reading, doubts);
+      if (records.isPresent()) {
+        records.get().read(characters, rows);
+        return true;
+      }
+      Misreadings.of(file.toString(), start, false, reading, Text.FIELD_OPTION)
+          .ifPresent(reading::reject);
+      for (String line; (line = characters.readLine()) != null; ) {
+        rows.accept(line);
+      }
+      return false;
     }
-    TextFile.read(
-        file,
-        false,
-        Optional.of(doubts).filter(any -> reading.repairsBytes()),
-        characters -> {
-          if (records.isPresent()) {
-            records.get().read(characters, rows);
-            return;
-          }
-          for (String line; (line = characters.readLine()) != null; ) {
-            rows.accept(line);
-          }
-        });
-    return records.isPresent();
   }
 
   /** In a folder, a .json file is source code, and so is a table without the column of the text. */
@@ -139,38 +134,36 @@ final class RawFile {
             ? table.find().filter(any -> reading.isExtended())
             : isAsked ? table.recognize() : Optional.empty();
     if (rows.isEmpty() && isAsked && table.isTable()) {
-      doubts.accept(name + " " + Misreadings.ofMissingColumn(reading));
+      doubts.accept(
+          "%s has no column '%s', so all its columns are read as text."
+              .formatted(name, reading.textField()));
     }
     return rows;
   }
 
   /**
-   * Whether a file of a folder is meant as a text, unlike a picture or a log of numbers in JSON.
+   * Whether an unreadable file of a folder is meant as a text, unlike a PDF file or a log of
+   * numbers in JSON.
    */
   static boolean isMeantAsText(Path file, Reading reading) {
-    try {
-      String start = TextFile.beginning(file);
-      return !RECORDS.matcher(file.toString()).matches()
-          || new JsonRecords("", reading, "", true, any -> {}).beginsWithText(start);
-    } catch (InvalidTextException e) {
-      return !e.isBinary();
-    } catch (IOException e) {
-      return true;
+    String start = TextFile.beginning(file);
+    if (start.startsWith("%PDF-")
+        || CONTROL.matcher(start).results().count() > BINARY_SHARE * start.length()) {
+      return false;
     }
+    return start.isEmpty()
+        || !RECORDS.matcher(file.toString()).matches()
+        || new JsonRecords("", reading, "", true, any -> {}).beginsWithText(start);
   }
 
   /** Whether a file is a table of which only the text is read, even in a folder. */
   static boolean hasTextColumn(Path file, Reading reading) {
-    try {
-      return reading.isExtended()
-          && Table.isNamed(file.toString())
-          && new TableRecords.Source(
-                  file, TextFile.beginning(file), reading, Text.FIELD_OPTION, any -> {})
-              .find()
-              .isPresent();
-    } catch (IOException e) {
-      return false; // reading the file reports the cause
-    }
+    return reading.isExtended()
+        && Table.isNamed(file.toString())
+        && new TableRecords.Source(
+                file, TextFile.beginning(file), reading, Text.FIELD_OPTION, any -> {})
+            .find()
+            .isPresent();
   }
 
   /** Reads records, or plain text if there are none. Each record ends with a line feed. */

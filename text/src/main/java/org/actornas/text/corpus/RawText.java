@@ -53,7 +53,12 @@ public final class RawText {
    * @throws CorpusException if there is no text that can be read, or too little
    */
   public static RawText read(Path path, Reading reading) {
-    RawText text = split(path, reading).requiringChat(reading);
+    RawText text = split(path, reading);
+    if (text.hasConversations && !Conventions.hasChat(text.text(Split.TRAIN))) {
+      reading.reject(
+          "The conversations of %s lack the role 'user' or 'assistant', so the model could not chat. Rename the role that asks to 'user', and the one that answers to 'assistant'."
+              .formatted(text.name));
+    }
     return reading.splits() == Reading.Splits.DISTINCT ? text.withoutCopies() : text;
   }
 
@@ -71,31 +76,18 @@ public final class RawText {
         hasConversations);
   }
 
-  /** Checks that conversations have both roles of a chat. */
-  private RawText requiringChat(Reading reading) {
-    if (!hasConversations || Conventions.hasChat(text(Split.TRAIN))) {
-      return this;
-    }
-    String fault =
-        reading.tolerated(
-            "The conversations of %s lack the role 'user' or 'assistant', so the model could not chat. Rename the role that asks to 'user', and the one that answers to 'assistant'."
-                .formatted(name));
-    return new RawText(name, splits, description, before(Optional.of(fault), doubts), files, true);
-  }
-
   private static RawText split(Path path, Reading reading) {
     requireExists(path);
     String name = CorpusFolder.nameOf(path);
     if (!Files.isDirectory(path)) {
-      List<String> repairs = new ArrayList<>();
-      RawFile.Content text = RawFile.named(SplitFiles.of(path).get(0), reading, repairs::add);
+      List<String> doubts = new ArrayList<>();
+      RawFile.Content text = RawFile.named(SplitFiles.of(path).get(0), reading, doubts::add);
+      text.misreading().ifPresent(reading::reject);
       return of(
           name,
           List.of(text.bytes()),
           "",
-          before(
-              Misreadings.ofRawFile(path, text.bytes(), reading).map(reading::toleratedAsPlain),
-              repairs),
+          doubts,
           new TextFiles(path, List.of(path)),
           text.hasConversations());
     }
@@ -103,11 +95,12 @@ public final class RawText {
       return ofSplitFiles(path, reading);
     }
     TextFolder folder = TextFolder.read(path, reading);
+    SplitFiles.joinedSplits(path).ifPresent(reading::reject);
     return of(
         name,
         folder.texts(),
         folder.omissions(),
-        before(SplitFiles.joinedSplits(path).map(reading::tolerated), folder.doubts()),
+        folder.doubts(),
         new TextFiles(path, folder.files().stream().map(path::resolve).toList()),
         folder.hasConversations());
   }
@@ -122,9 +115,7 @@ public final class RawText {
    */
   public static boolean forEachRow(
       Path path, String field, String option, Consumer<String> doubts, Consumer<String> rows) {
-    Reading reading =
-        new Reading(
-            0, Reading.Tokens.SUBWORDS, field, false, Reading.Listing.GIT, Reading.Formats.STRICT);
+    Reading reading = new Reading(0, Reading.Tokens.SUBWORDS, field);
     Consumer<String> advised = doubt -> doubts.accept(doubt.replace(Text.FIELD_OPTION, option));
     requireExists(path);
     try {
@@ -190,34 +181,25 @@ public final class RawText {
 
   private static RawText ofSplitFiles(Path folder, Reading reading) {
     List<Path> files = SplitFiles.of(folder);
-    List<String> repairs = new ArrayList<>();
+    List<String> doubts = new ArrayList<>();
     List<RawFile.Content> contents =
-        files.stream().map(file -> RawFile.named(file, reading, repairs::add)).toList();
+        files.stream().map(file -> RawFile.named(file, reading, doubts::add)).toList();
     List<byte[]> splits = contents.stream().map(RawFile.Content::bytes).toList();
     List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
-    boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
+    SplitFiles.unreadParts(folder, files).ifPresent(reading::reject);
+    contents.getFirst().misreading().ifPresent(reading::reject);
+    if (splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size()) {
+      doubts.addFirst(
+          "Two of %s are the same text, so the scores are too good."
+              .formatted(String.join(", ", names)));
+    }
     return new RawText(
         CorpusFolder.nameOf(folder),
         splits,
         "Read %s of %s, and no other file.".formatted(sizes(splits), String.join(" / ", names)),
-        Stream.of(
-                Stream.of(
-                        "Two of %s are the same text, so the scores are too good."
-                            .formatted(String.join(", ", names)))
-                    .filter(any -> repeats),
-                SplitFiles.unreadParts(folder, files).map(reading::tolerated).stream(),
-                Misreadings.ofRawFile(files.get(0), splits.get(0), reading)
-                    .map(reading::toleratedAsPlain)
-                    .stream(),
-                repairs.stream())
-            .flatMap(some -> some)
-            .toList(),
+        doubts,
         new TextFiles(folder, files),
         contents.get(0).hasConversations());
-  }
-
-  private static List<String> before(Optional<String> doubt, List<String> others) {
-    return Stream.concat(doubt.stream(), others.stream()).toList();
   }
 
   private static String sizes(List<byte[]> splits) {

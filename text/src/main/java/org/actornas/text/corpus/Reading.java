@@ -1,6 +1,10 @@
 package org.actornas.text.corpus;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.actornas.protocol.log.Labelled;
+import org.actornas.text.file.TextFile;
 
 /**
  * The rules by which a text becomes tokens. The same text and rules give the same {@link Corpus} on
@@ -36,7 +40,7 @@ public record Reading(
     ORDERED
   }
 
-  /** Which forms of text are understood. */
+  /** Which forms of text are understood. Only stored runs have others than {@link #STRICT}. */
   public enum Formats implements Labelled {
     /** The {@link #COMPLETE} forms. A text is rejected if a part of it would be changed or lost. */
     STRICT,
@@ -88,7 +92,7 @@ public record Reading(
 
   public Reading(
       int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
-    this(maxVocabulary, tokens, textField, documents, listing, Formats.COMPLETE);
+    this(maxVocabulary, tokens, textField, documents, listing, Formats.STRICT);
   }
 
   /** What a token is. */
@@ -110,11 +114,9 @@ public record Reading(
 
   /** The rules for a copy that has only the files which these rules have chosen. */
   public Reading ofCopy() {
-    return listing == Listing.GIT ? listing(Listing.ALL) : this;
-  }
-
-  Reading listing(Listing other) {
-    return new Reading(maxVocabulary, tokens, textField, documents, other, formats, splits);
+    return listing == Listing.GIT
+        ? new Reading(maxVocabulary, tokens, textField, documents, Listing.ALL, formats, splits)
+        : this;
   }
 
   /** These rules with another limit on the vocabulary. */
@@ -136,27 +138,26 @@ public record Reading(
     return formats == Formats.STRICT;
   }
 
-  /** Whether a few invalid bytes become U+FFFD. */
-  boolean repairsBytes() {
-    return isExtended() && !isStrict();
+  /** Opens a file of a training text. */
+  BufferedReader open(Path file) throws IOException {
+    return TextFile.open(file, keepsMarks(), isExtended() && !isStrict());
   }
 
-  /** As {@link #tolerated}, for a structure that is read as text. An empty field asks for that. */
-  String toleratedAsPlain(String fault) {
-    return textField.isEmpty() ? fault : tolerated(fault);
+  /** Whether the byte order marks inside joined files are a part of the text. */
+  boolean keepsMarks() {
+    return isRaw() || tokens == Tokens.ASCII_WORDS;
   }
 
   /**
-   * Passes on a warning that the text is not read as the user intends.
+   * Rejects a text that would not be read as the user intends. A stored run with earlier formats
+   * keeps its text.
    *
-   * @throws CorpusException instead, with the strict formats
+   * @throws CorpusException with the fault as its message
    */
-  String tolerated(String fault) {
+  void reject(String fault) {
     if (isStrict()) {
-      throw new CorpusException(
-          fault + " To read the text anyway, give --set corpus.formats=complete.");
+      throw new CorpusException(fault);
     }
-    return fault;
   }
 
   /** Whether the user has named a field other than the default one. */

@@ -71,7 +71,7 @@ final class SplitFiles {
             .allMatch(name -> files.contains(name) || name.matches("(?i)(readme|licen[cs]e).*"));
   }
 
-  /** Warns if a folder that is read as one text seems to have splits of its own. */
+  /** Says so if a folder that is read as one text seems to have splits of its own. */
   static Optional<String> joinedSplits(Path folder) {
     List<String> named =
         names(folder).stream()
@@ -82,7 +82,7 @@ final class SplitFiles {
         .findFirst()
         .map(
             set ->
-                "folder %s has %s, but they are read as one text and split anew, so the model trains on all of them. To keep your splits, %s."
+                "folder %s has %s, but they are read as one text and split anew, so the model trains on all of them. To keep your splits, %s. If they are no splits, rename them."
                     .formatted(
                         folder,
                         shown(namesOf(set).toList(), ", "),
@@ -93,7 +93,7 @@ final class SplitFiles {
                             : "make them train.txt, valid.txt and test.txt"));
   }
 
-  /** Warns of numbered files, such as train2.txt, that lie beside the files of the splits. */
+  /** Names numbered files, such as train2.txt, that lie beside the files of the splits. */
   static Optional<String> unreadParts(Path folder, List<Path> files) {
     List<String> read = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     List<String> parts =
@@ -104,7 +104,7 @@ final class SplitFiles {
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "folder %s also has %s, but only %s are read. Join the parts of a split into one file."
+            "folder %s also has %s, but only %s are read. Join the parts of a split into one file, or move them out of the folder."
                 .formatted(folder, shown(parts, ", "), shown(read, ", ")));
   }
 

@@ -1,13 +1,11 @@
 package org.actornas.text.corpus;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.actornas.text.corpus.Reading.Tokens;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
 
@@ -30,40 +28,21 @@ final class Text {
    */
   static NumberedText read(Path file, Reading reading, String option, Consumer<String> doubts) {
     String name = file.toString();
-    List<NumberedText> result = new ArrayList<>();
-    try {
-      TextFile.read(
-          file,
-          reading.tokens() == Tokens.ASCII_WORDS,
-          Optional.of(doubts).filter(any -> reading.repairsBytes()),
-          characters -> {
-            String start = TextFile.beginning(characters);
-            Optional<Records> records =
-                isJson(name, start, reading) && !Table.isNamed(name)
-                    ? Optional.empty()
-                    : new TableRecords.Source(file, start, reading, option, doubts).ofCorpus();
-            if (records.isEmpty()) {
-              records = json(name, start, reading, option, doubts);
-            }
-            result.add(words(name, characters, records, reading));
-          });
+    try (BufferedReader characters = reading.open(file)) {
+      String start = TextFile.beginning(characters);
+      Optional<Records> records =
+          isJson(name, start, reading) && !Table.isNamed(name)
+              ? Optional.empty()
+              : new TableRecords.Source(file, start, reading, option, doubts).ofCorpus();
+      if (records.isEmpty() && isJson(name, start, reading)) {
+        records = Optional.of(new JsonRecords(name, reading, option, true, doubts));
+      } else if (records.isEmpty()) {
+        Misreadings.of(name, cut(start), false, reading, option).ifPresent(reading::reject);
+      }
+      return words(name, characters, records, reading);
     } catch (IOException e) {
       throw CorpusException.unreadable(name, e);
     }
-    return result.get(0);
-  }
-
-  /** Returns a reader of JSON records if the name or the first characters call for one. */
-  static Optional<Records> json(
-      String name, String beginning, Reading reading, String option, Consumer<String> doubts)
-      throws IOException {
-    if (isJson(name, beginning, reading)) {
-      return Optional.of(new JsonRecords(name, reading, option, true, doubts));
-    }
-    Misreadings.ofStart(name, cut(beginning), reading, option)
-        .map(reading::toleratedAsPlain)
-        .ifPresent(doubts);
-    return Optional.empty();
   }
 
   static boolean isJson(String name, String beginning, Reading reading) throws IOException {

@@ -58,7 +58,7 @@ final class TextFolder {
   private final boolean ignores;
   private final List<byte[]> texts = new ArrayList<>();
   private final List<Path> files = new ArrayList<>();
-  private final List<String> repairs = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
   private final Set<String> hashes = new HashSet<>();
   private final Map<Omission, List<Path>> leftOut = new EnumMap<>(Omission.class);
   private Optional<String> doubt = Optional.empty();
@@ -78,7 +78,7 @@ final class TextFolder {
     this.root = root;
     this.reading = reading;
     this.ignores = ignores;
-    if (ignores && reading.listing() == Listing.GIT) {
+    if (ignores) {
       doubt = GitView.refusal(root);
     }
     visit(
@@ -131,21 +131,19 @@ final class TextFolder {
   }
 
   /**
-   * Warns if most of the text seems misread, and if a file that is not binary was left out or
-   * repaired.
+   * Returns the warnings about the files.
+   *
+   * @throws CorpusException if most of the text would be misread
    */
   List<String> doubts() {
-    return Stream.of(
-            misreading.filter(any -> misreadBytes > bytes / 2).map(this::tolerated).stream(),
-            doubt.stream(),
-            repairs.stream())
+    Optional<String> fault = misreading.filter(any -> misreadBytes > bytes / 2);
+    // JSON files may be the greater part of a folder of source code.
+    if (misreadJsonBytes <= misreadBytes / 2) {
+      fault.ifPresent(reading::reject);
+    }
+    return Stream.of(fault.stream(), doubt.stream(), doubts.stream())
         .flatMap(some -> some)
         .toList();
-  }
-
-  /** JSON files may be the greater part of a folder of source code. */
-  private String tolerated(String fault) {
-    return misreadJsonBytes > misreadBytes / 2 ? fault : reading.toleratedAsPlain(fault);
   }
 
   /** A sentence on what was left out, after a space; empty if nothing was. */
@@ -236,27 +234,21 @@ final class TextFolder {
 
   /** Reads a file, or says why not. */
   private Optional<Omission> take(Path file) {
-    byte[] text;
+    if (TextFile.isBinary(file)) {
+      return Optional.of(Omission.BINARY);
+    }
+    RawFile.Content content;
     try {
-      if (TextFile.isBinary(file)) {
-        return Optional.of(Omission.BINARY);
-      }
-      RawFile.Content content = RawFile.read(file, false, reading, repairs::add);
-      text = content.bytes();
-      conversationBytes += content.hasConversations() ? text.length : 0;
+      content = RawFile.read(file, false, reading, doubts::add);
     } catch (RawFile.TooLongException e) {
       throw e;
-    } catch (IOException | CorpusException e) {
-      String cause = String.valueOf(e.getMessage()).replaceFirst("\\.?$", ".");
-      if (reading.isStrict() && RawFile.isMeantAsText(file, reading)) {
-        throw new CorpusException(
-            cause
-                + " Mend or remove that file. To read the folder anyway, give --set corpus.formats=complete.",
-            e);
-      }
-      doubt = doubt.or(() -> Optional.of("A file is left out: " + cause));
-      return Optional.of(Omission.UNUSABLE);
+    } catch (IOException e) {
+      return unusable(file, CorpusException.unreadable(file.toString(), e));
+    } catch (CorpusException e) {
+      return unusable(file, e);
     }
+    byte[] text = content.bytes();
+    conversationBytes += content.hasConversations() ? text.length : 0;
     if (text.length == 0) {
       return Optional.empty();
     }
@@ -267,13 +259,20 @@ final class TextFolder {
     RawFile.requireRoom(root.toString(), bytes);
     texts.add(reading.documents() ? Documents.of(text) : text);
     files.add(root.relativize(file));
-    Optional<String> misread = Misreadings.ofRawFile(file, text, reading);
-    misreading = misreading.or(() -> misread);
-    if (misread.isPresent()) {
+    misreading = misreading.or(content::misreading);
+    if (content.misreading().isPresent()) {
       misreadBytes += text.length;
       misreadJsonBytes += file.toString().endsWith(".json") ? text.length : 0;
     }
     return Optional.empty();
+  }
+
+  private Optional<Omission> unusable(Path file, CorpusException cause) {
+    if (RawFile.isMeantAsText(file, reading)) {
+      reading.reject(cause.getMessage() + " Or move that file out of the folder.");
+    }
+    doubt = doubt.or(() -> Optional.of("A file is left out: " + cause.getMessage()));
+    return Optional.of(Omission.UNUSABLE);
   }
 
   /** A copy that was saved with the line ends of Windows repeats a file too. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.actornas.text.corpus.Reading.Tokens;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
@@ -83,7 +82,6 @@ public final class TextLines {
     List<String> tokens = new ArrayList<>();
     open(
         in,
-        this::rejectIfStrict,
         (characters, records) -> {
           if (reading.isRaw()) {
             byte[] text = RawFile.text(name, characters, records, reading);
@@ -109,7 +107,6 @@ public final class TextLines {
     Cutter cutter = new Cutter(lines);
     open(
         in,
-        doubts,
         (characters, records) -> {
           if (records.isPresent()) {
             records.get().read(characters, cutter::addRecord);
@@ -123,23 +120,10 @@ public final class TextLines {
     }
   }
 
-  /** One score of a whole text would hide which characters were replaced. */
-  private void rejectIfStrict(String repair) {
-    if (lexicon.reading().isStrict()) {
-      throw new CorpusException(
-          repair + " That would falsify the score, so convert the text to UTF-8.");
-    }
-    doubts.accept(repair);
-  }
-
-  private void open(InputStream in, Consumer<String> repairs, Use use) {
-    try {
-      TextFile.follow(
-          name,
-          in,
-          reading.isRaw() || reading.tokens() == Tokens.ASCII_WORDS,
-          repairs,
-          characters -> use.accept(characters, records(arrived(characters))));
+  private void open(InputStream in, Use use) {
+    try (in;
+        BufferedReader characters = TextFile.open(name, in, reading.keepsMarks(), false)) {
+      use.accept(characters, records(arrived(characters)));
     } catch (IOException e) {
       throw CorpusException.unreadable(name, e);
     }
@@ -167,16 +151,12 @@ public final class TextLines {
     Optional<Records> table = table(start);
     if (table.isPresent()) {
       return table;
-    } else if (!reading.isRaw()) {
-      return Text.json(name, start, reading, option, doubts);
     }
     JsonRecords json = new JsonRecords(name, reading, option, true, doubts);
-    if (!reading.textField().isEmpty() && isJson(start, json)) {
+    if (reading.isRaw() ? isJson(start, json) : Text.isJson(name, start, reading)) {
       return Optional.of(json);
     }
-    if (!fieldIsGiven || !reading.textField().isEmpty()) {
-      Misreadings.ofScoredText(name, start, option).ifPresent(doubts);
-    }
+    Misreadings.of(name, start, false, reading, option).ifPresent(doubts);
     return Optional.empty();
   }
 
@@ -204,7 +184,10 @@ public final class TextLines {
     return table;
   }
 
-  private boolean isJson(String start, JsonRecords json) throws IOException {
+  private boolean isJson(String start, JsonRecords json) {
+    if (reading.textField().isEmpty()) {
+      return false;
+    }
     boolean isPipe = PIPE.matcher(name).matches();
     if (JsonRecords.isNamed(name)
         || (fieldIsGiven && (isPipe || JsonRecords.beginsLikeJson(start)))) {

@@ -77,11 +77,6 @@ final class Tokenizer {
     }
   }
 
-  /** Whether a character is a part of a word only with {@link Tokens#ASCII_WORDS}. */
-  static boolean isNoPartOfWords(char c) {
-    return isIgnored(c) || isLineEnd(c) || isSpace(c);
-  }
-
   private static boolean isIgnored(char c) {
     return c == TextFile.BYTE_ORDER_MARK || c == END_OF_FILE;
   }

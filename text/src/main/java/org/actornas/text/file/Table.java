@@ -4,10 +4,10 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,17 +128,12 @@ public final class Table {
     if (!(hasTabs() || isColumnOfTsv) || isSpaced) {
       return this;
     }
-    List<TabQuotes> found = new ArrayList<>();
-    TextFile.follow(
-        file.toString(),
-        Files.newInputStream(file),
-        false,
-        repair -> {},
-        lines ->
-            found.add(
-                new TabQuotes(lines, header.getStartingLineNumber(), columns.size(), needed)));
-    found.get(0).doubt().ifPresent(doubt -> doubts.accept(file + " " + doubt));
-    return new Table(separator, found.get(0).areText() ? NO_CHARACTER : '"', header, isRegular);
+    try (BufferedReader lines = TextFile.open(file, false, true)) {
+      TabQuotes quotes =
+          new TabQuotes(lines, header.getStartingLineNumber(), columns.size(), needed);
+      quotes.doubt().ifPresent(doubt -> doubts.accept(file + " " + doubt));
+      return new Table(separator, quotes.areText() ? NO_CHARACTER : '"', header, isRegular);
+    }
   }
 
   private static CsvReader.CsvReaderBuilder parser(char separator, char quote) {

@@ -195,7 +195,7 @@ class CopiesTest {
             folder.resolve("old.txt"), text + "\ncaf\u00e9\n", StandardCharsets.ISO_8859_1);
 
     for (Path path : List.of(file, folder)) {
-      assertThatThrownBy(() -> raw(path)).hasMessageContainingAll("old.txt", "line 1001", "0xE9");
+      assertThatThrownBy(() -> raw(path)).hasMessageContainingAll("old.txt", "line 1001", "iconv");
     }
     assertThatThrownBy(() -> load(file, Tokens.WORDS, false, Splits.DISTINCT))
         .hasMessageContaining("line 1001");

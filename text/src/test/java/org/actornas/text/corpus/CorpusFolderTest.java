@@ -217,9 +217,8 @@ class CorpusFolderTest {
       valid.write(HexFormat.of().parseHex(hex));
     }
 
-    assertRejected(
-        "%s is not UTF-8: line 2 has the byte 0x%s after 2 bytes. If it is Latin-1 or Windows-1252, convert it: iconv -f WINDOWS-1252 -t UTF-8 OLD > NEW."
-            .formatted(file("valid.txt"), hex.substring(0, 2)));
+    assertThatThrownBy(this::load)
+        .hasMessageStartingWith(file("valid.txt") + " line 2 is not UTF-8.");
   }
 
   @Test
@@ -240,18 +239,18 @@ class CorpusFolderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1F8B0800, 'is compressed by gzip, but is incomplete or damaged. Copy it again.'",
-    "FFFE610062, 'begins as UTF-16, but is incomplete or continues in another encoding. Save it as UTF-8.'",
-    "5041523115000015, is a Parquet file. Save it as JSON Lines.",
-    "504B030414000000, is compressed by zip. Unpack it.",
-    "FD377A585A00, is compressed by xz. Unpack it.",
-    "6120620A6100, 'has NUL bytes, so it is not a text. Use one in UTF-8.'"
+    "1F8B0800, line 1 is not UTF-8, Unpack",
+    "FFFE610062, line 1 is not UTF-16LE, iconv -c -f UTF-16LE",
+    "504B030414000000, line 1 has a NUL, Unpack",
+    "61000A006200, line 1 has a NUL, iconv -f UTF-16LE",
+    "6120620A6100, line 2 has a NUL, plain text"
   })
-  void a_file_that_is_no_text_is_named_by_its_format(String hex, String what) throws IOException {
+  void a_file_that_is_no_text_is_named_with_a_remedy(String hex, String what, String remedy)
+      throws IOException {
     write("a\n", "a\n", "a\n");
     Files.write(file("test.txt"), HexFormat.of().parseHex(hex));
 
-    assertRejected(file("test.txt") + " " + what);
+    assertThatThrownBy(this::load).hasMessageContainingAll(file("test.txt") + " " + what, remedy);
   }
 
   @ParameterizedTest

@@ -181,7 +181,16 @@ class DocumentsTest {
     Path book = Files.writeString(folder.resolve("book.txt"), "a");
 
     assertThat(RawText.files(folder, READING)).containsExactly(chat, book);
-    assertThat(RawText.files(folder, READING.listing(Reading.Listing.GITIGNORE)))
+    assertThat(
+            RawText.files(
+                folder,
+                new Reading(
+                    0,
+                    Reading.Tokens.SUBWORDS,
+                    "text",
+                    true,
+                    Reading.Listing.GITIGNORE,
+                    Reading.Formats.BASIC)))
         .containsExactly(book);
   }
 }

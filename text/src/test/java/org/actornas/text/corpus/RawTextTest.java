@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -175,7 +174,7 @@ class RawTextTest {
     file("package.json", "{\"name\": \"kept\"}\n");
     file("empty.txt", "");
     file("picture.png", new byte[] {(byte) 0x89, 'P', 0, 1});
-    file("latin.txt", "café\n".getBytes(StandardCharsets.ISO_8859_1));
+    file("paper.pdf", "%PDF-1.4\n%âãÏÓ\n".getBytes(StandardCharsets.ISO_8859_1));
     file("runs/first/config.conf", "nas {}");
     file("runs/first/history.jsonl", "{}");
     Files.createSymbolicLink(folder.resolve("loop"), folder);
@@ -187,8 +186,11 @@ class RawTextTest {
         .allMatch(line -> line.contains("kept"));
     assertThat(corpus.note().orElseThrow())
         .endsWith(
-            "of 2 files. Left out: 1 hidden (src/.gitignore); 1 ignored by Git (src/out.log); 1 written by nas (runs/); 1 a link to a folder (loop/); 1 binary (picture.png); 1 not readable as text (latin.txt); 1 repeating another file (src/copy.py).");
-    assertThat(corpus.doubt().orElseThrow()).contains("latin.txt is not UTF-8", "iconv");
+            "of 2 files. Left out: 1 hidden (src/.gitignore); 1 ignored by Git (src/out.log); 1 written by nas (runs/); 1 a link to a folder (loop/); 1 binary (picture.png); 1 not readable as text (paper.pdf); 1 repeating another file (src/copy.py).");
+    assertThat(corpus.doubt().orElseThrow()).contains("paper.pdf line 2");
+
+    file("latin.txt", "café\n".getBytes(StandardCharsets.ISO_8859_1));
+    assertThatThrownBy(() -> load(folder)).hasMessageContainingAll("latin.txt line 1", "iconv");
   }
 
   @Test
@@ -224,12 +226,16 @@ class RawTextTest {
     "tales-train.txt tales-valid.txt tales-test.txt README.md,",
     "train.py test.py,"
   })
-  void splits_that_are_not_kept_give_a_warning(String names, String warning) throws IOException {
+  void splits_that_would_not_be_kept_are_rejected(String names, String fault) throws IOException {
     for (String name : names.split(" ")) {
       file(name, chapter(name, 300));
     }
 
-    assertThat(load(folder).doubt().orElse("none")).contains(warning == null ? "none" : warning);
+    if (fault == null) {
+      assertThat(load(folder).doubt()).isEmpty();
+    } else {
+      assertThatThrownBy(() -> load(folder)).hasMessageContaining(fault);
+    }
   }
 
   @Test
@@ -271,7 +277,7 @@ class RawTextTest {
     Path binary = file("a.bin", new byte[] {1, 2, 0, 3, 4, 5, 6, 7});
     assertThatThrownBy(() -> load(folder))
         .hasMessageContainingAll("has no text", "1 binary (a.bin)");
-    assertThatThrownBy(() -> load(binary)).hasMessageContaining("NUL bytes");
+    assertThatThrownBy(() -> load(binary)).hasMessageContaining("NUL byte");
     assertThatThrownBy(() -> load(file("empty.txt", "")))
         .hasMessageContaining("empty.txt is empty");
     assertThatThrownBy(() -> load(file("short.txt", "Too short.\n")))
@@ -326,26 +332,6 @@ class RawTextTest {
     assertThat(cut.tokens(Split.VALID)).hasSizeBetween(1900, 2100);
     assertThat(numbers).isSorted().startsWith(45_000).anyMatch(number -> number > 49_600);
     assertThat(whole.scoringAtMost(20_000).hash()).isEqualTo(whole.hash());
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "'The king met the queen, and left.\n'|punctuation counts",
-        "'if x\n    y = 1\n'|indentation is dropped",
-        "' mr. <unk> is N years old , and will join the board of the company as a director in the course of the year . \n'|"
-      })
-  void reading_words_points_to_raw_text_if_it_loses_something(String lines, String loss)
-      throws IOException {
-    Optional<String> note =
-        CorpusFolder.load(file("text.txt", lines.repeat(100)), Reading.words(0)).note();
-
-    if (loss == null) {
-      assertThat(note).isEmpty();
-    } else {
-      assertThat(note.orElseThrow()).contains(loss, "--text");
-    }
   }
 
   private void git(String where, String... arguments) throws Exception {

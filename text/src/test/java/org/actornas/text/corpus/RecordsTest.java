@@ -95,7 +95,7 @@ class RecordsTest {
         .contains("a")
         .doesNotContain("id,text");
     assertThat(RawText.files(folder, STORED)).containsExactly(test, train, valid);
-    assertThat(SplitFiles.joinedSplits(folder).orElseThrow()).endsWith("corpus.text-field=NAME.");
+    assertThat(SplitFiles.joinedSplits(folder).orElseThrow()).contains("corpus.text-field=NAME.");
   }
 
   @ParameterizedTest
@@ -161,16 +161,20 @@ class RecordsTest {
   }
 
   @Test
-  void a_few_invalid_bytes_are_replaced_except_for_a_stored_run() throws IOException {
-    String lines = "a line\n".repeat(5000);
+  void only_a_stored_run_replaces_a_few_faults_and_leaves_out_a_file_with_many()
+      throws IOException {
+    String lines = "a line\n".repeat(10_000);
     Path book =
-        Files.writeString(folder.resolve("book.txt"), lines + "\u00FF\u00FE\u00C3\n", ISO_8859_1);
+        Files.writeString(
+            folder.resolve("book.txt"), lines + "\u00FF\u00FE\0\0\u00C3\n", ISO_8859_1);
+    Files.writeString(folder.resolve("latin.txt"), "caf\u00E9\n", ISO_8859_1);
 
-    assertThat(folderTexts(READING)).containsExactly(lines + "\uFFFD\uFFFD\uFFFD\n");
+    assertThat(folderTexts(EXTENDED)).containsExactly(lines + "\uFFFD\uFFFD\uFFFD\uFFFD\n");
     for (Path path : List.of(book, folder)) {
-      assertThat(RawText.read(path, READING).tokenize(READING).doubt().orElseThrow())
-          .contains("book.txt line 5001 has the byte 0xFF");
-      assertThatThrownBy(() -> RawText.read(path, STORED)).hasMessageContaining("is not UTF-8");
+      for (Reading reading : List.of(READING, STORED)) {
+        assertThatThrownBy(() -> RawText.read(path, reading))
+            .hasMessageContaining("book.txt line 10001 is not UTF-8");
+      }
     }
   }
 
@@ -292,7 +296,7 @@ class RecordsTest {
     Path others =
         file("others.jsonl", "{'messages': [{'role': 'agent', 'content': 'a'}]}".repeat(400));
 
-    assertThat(List.of(book, transcript, records, others))
+    assertThat(List.of(book, transcript, records))
         .filteredOn(
             one ->
                 RawText.read(one, READING)
@@ -301,8 +305,7 @@ class RecordsTest {
                     .conventions()
                     .conversations())
         .containsExactly(transcript, records);
-    assertThat(RawText.read(others, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("'assistant'");
+    assertThatThrownBy(() -> RawText.read(others, READING)).hasMessageContaining("'assistant'");
   }
 
   @ParameterizedTest
@@ -317,8 +320,8 @@ class RecordsTest {
     Path commas = file("b.txt", "id,text\n" + "1,a\n".repeat(999));
     assertThat(text("a.txt", "id\ttext\n1\ta\n2\tb\n")).isEqualTo("a\nb\n");
     assertThat(doubts).singleElement().asString().contains("a.txt", "'text'");
-    assertThat(RawText.read(commas, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("b.txt", ".csv");
+    assertThatThrownBy(() -> RawText.read(commas, READING))
+        .hasMessageContainingAll("b.txt", ".csv");
   }
 
   @ParameterizedTest
@@ -381,17 +384,18 @@ class RecordsTest {
     Path records =
         file(
             "a.jsonl",
-            "{'context': 'C', 'messages': [{'role': 'agent', 'content': 'a'}]}".repeat(400));
+            "{'context': 'C', 'messages': [{'role': 'user', 'content': 'Q'}, {'role': 'assistant', 'content': 'A'}, {'role': 'agent', 'content': 'a'}]}"
+                .repeat(400));
     assertThat(RawText.read(records, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("'assistant'", "'context'", "'agent'");
+        .contains("'context'", "'agent'");
 
     for (int i = 0; i < 11; i++) {
       file(i + ".tsv", "text\tid\nshort\n'a\t1\nb'\t2\n".replace("short", "short" + i));
     }
     assertThat(RawText.read(folder, READING).tokenize(READING).doubt().orElseThrow())
         .hasLineCount(11)
-        .contains("'assistant'", "0.tsv", "8.tsv")
-        .endsWith(" 4.");
+        .contains("0.tsv", "9.tsv")
+        .endsWith(" 3.");
   }
 
   @ParameterizedTest
@@ -455,7 +459,7 @@ class RecordsTest {
         Files.writeString(
             folder.resolve("a.csv"),
             "text\n" + "\"[{'role': 'user', 'content': 'Q'}]\"\n".repeat(99));
-    assertThat(RawText.read(table, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("a.csv", "JSON Lines");
+    assertThatThrownBy(() -> RawText.read(table, READING))
+        .hasMessageContainingAll("a.csv", "JSON Lines");
   }
 }

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.file.TextFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,14 +56,14 @@ class SavedTextsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
   void two_joined_files_are_read_in_every_form_of_unicode_and_with_gzip(String encoding)
       throws IOException {
     byte[] one = TEXT.getBytes(Charset.forName(encoding));
 
     assertThat(train(load(twice(one), WORDS))).isEqualTo(TOKENS + " " + TOKENS);
-    assertThat(train(load(twice(gzip(one)), WORDS))).isEqualTo(TOKENS + " " + TOKENS);
+    Path packed = Files.write(folder.resolve("a.txt.GZ"), twice(gzip(one)));
+    assertThat(TextFile.read(packed)).isEqualTo(TEXT + TEXT);
   }
 
   @Test
@@ -70,8 +71,7 @@ class SavedTextsTest {
     Corpus corpus = load("\uFEFFa\rb\n\uFEFFc\u00A0d e\u0301\u2028\n\r".getBytes(UTF_8), STORED);
 
     assertThat(train(corpus)).isEqualTo("a b <eos> \uFEFFc\u00A0d e\u0301\u2028 <eos> <eos>");
-    assertThat(corpus.doubt().orElseThrow()).contains("carriage return", "corpus.tokens=words");
-    assertThat(doubt("a\nb\u00A0c\n", STORED)).contains("train.txt line 2 has U+00A0");
+
     assertThat(tokens("{\"text\": \"a\"}\n", STORED)).isEqualTo("{\"text\": \"a\"} <eos>");
   }
 
@@ -128,15 +128,33 @@ class SavedTextsTest {
     assertThat(load(text.getBytes(UTF_8), WORDS).doubt()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'text': 'a'}                             | .jsonl
+          ["tag", "x"] hello                        | .jsonl
+          {"a": 1} said he                          | .jsonl
+          id,text,label                             | .csv
+          version https://git-lfs.github.com/spec/v1 | git lfs pull
+          """)
+  void a_text_that_would_be_misread_is_rejected_with_a_remedy(String line, String remedy) {
+    assertThatThrownBy(() -> tokens(line + "\n", WORDS))
+        .hasMessageContainingAll("train.txt", remedy);
+  }
+
   @Test
-  void a_text_that_is_probably_misread_gets_advice() throws IOException {
-    assertThat(doubt("\u6211\u4EEC\u559C\u6B22\u8BFB\u4E66\u3002\n", WORDS))
-        .contains("--set corpus.tokens=characters");
-    assertThat(doubt("ACGT".repeat(15) + "\n", WORDS)).contains("corpus.tokens=characters");
-    assertThat(doubt("{'text': 'a'}\n", WORDS)).contains("looks like JSON Lines");
-    assertThat(doubt("{\"text\": \"a\"}\n", STORED)).contains("corpus.text-field=text");
-    assertThat(doubt("id,text,label\n1,a b,0\n", WORDS)).contains("looks like a table");
-    assertThat(doubt("{\\rtf1 a b}\n", WORDS)).contains("Save it as plain text");
+  void an_empty_field_reads_json_as_plain_text() throws IOException {
+    assertThat(tokens("{\"a\": b} c\n", new Reading(0, Tokens.WORDS, "")))
+        .isEqualTo("{\"a\": b} c <eos>");
+  }
+
+  @Test
+  void a_valid_text_may_have_any_character_but_nul() throws IOException {
+    String text = "a\uFFFD\uFFFE\uD83D\uDC00".repeat(50_000);
+    assertThat(TextFile.read(Files.writeString(folder.resolve("a.txt"), text))).isEqualTo(text);
   }
 
   @Test
@@ -170,9 +188,9 @@ class SavedTextsTest {
         }) {
       Files.writeString(folder.resolve(other), "other");
     }
-    Files.writeString(folder.resolve(train), "a b c");
-    Files.writeString(folder.resolve(valid), "b");
-    Files.writeString(folder.resolve(test), "c");
+    save(train, "a b c");
+    save(valid, "b");
+    save(test, "c");
 
     Corpus corpus = CorpusFolder.load(folder, WORDS);
 
@@ -201,14 +219,6 @@ class SavedTextsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[\"tag\", \"x\"] hello", "{\"a\": b} c", "{\"a\": 1} said he"})
-  void a_text_that_only_begins_like_json_is_plain_text_with_a_warning(String line)
-      throws IOException {
-    assertThat(tokens(line + "\n", WORDS)).isEqualTo(line + " <eos>");
-    assertThat(doubt(line + "\n", WORDS)).contains("is read as plain text");
-  }
-
-  @ParameterizedTest
   @ValueSource(ints = {8165, 8166, 8167, 8168, 8169, 8170, 8171, 8172, 8173, 8174, 20_000})
   void a_long_first_record_is_json_wherever_the_look_at_its_start_ends(int length)
       throws IOException {
@@ -222,12 +232,13 @@ class SavedTextsTest {
   }
 
   @Test
-  void numbered_parts_that_are_not_read_get_a_warning() throws IOException {
+  void numbered_parts_that_would_not_be_read_are_rejected() throws IOException {
     for (String name : new String[] {"train2.txt", "train_part2.txt", "test_results_3.json"}) {
       Files.writeString(folder.resolve(name), "other");
     }
 
-    assertThat(doubt(TEXT, WORDS)).contains("also has train2.txt, train_part2.txt, but only");
+    assertThatThrownBy(() -> tokens(TEXT, WORDS))
+        .hasMessageContaining("also has train2.txt, train_part2.txt, but only");
   }
 
   @Test
@@ -269,9 +280,14 @@ class SavedTextsTest {
     Path table = Files.writeString(folder.resolve("reviews.csv"), "a,b\n".repeat(100));
 
     assertThatThrownBy(() -> oneFile("\u6211\u4EEC\u559C\u6B22\u8BFB\u4E66\n"))
-        .hasMessageContainingAll("book.txt has 2 tokens", "corpus.tokens=characters");
+        .hasMessageContaining("book.txt has 2 tokens");
     assertThatThrownBy(() -> CorpusFolder.load(table, WORDS))
         .hasMessageContaining("reviews.csv is a table");
+  }
+
+  private void save(String name, String text) throws IOException {
+    byte[] bytes = text.getBytes(UTF_8);
+    Files.write(folder.resolve(name), name.endsWith(".gz") ? gzip(bytes) : bytes);
   }
 
   private Corpus oneFile(String text) throws IOException {
@@ -280,10 +296,6 @@ class SavedTextsTest {
 
   private String tokens(String text, Reading reading) throws IOException {
     return train(load(text.getBytes(UTF_8), reading));
-  }
-
-  private String doubt(String text, Reading reading) throws IOException {
-    return load(text.getBytes(UTF_8), reading).doubt().orElse("");
   }
 
   private Corpus load(byte[] bytes, Reading reading) throws IOException {

@@ -111,7 +111,7 @@ class TextLinesTest {
       }
     }
 
-    assertThat(reader(WORDS, PIPE, false).tokens(new Trickle(packed.toByteArray())))
+    assertThat(reader(WORDS, "a.gz", false).tokens(new Trickle(packed.toByteArray())))
         .containsExactly("a", "<eos>", "b", "<eos>");
   }
 
@@ -183,13 +183,11 @@ class TextLinesTest {
   }
 
   @Test
-  void invalid_bytes_are_replaced_with_one_warning() {
-    byte[] log = ("a\nb\u00FF\n" + "\0".repeat(4096) + "c\n\u00C3").getBytes(ISO_8859_1);
-
-    assertThat(lines(reader(PROSE, "log", false), log))
-        .map(Line::text)
-        .containsExactly("a\n", "b\uFFFD\n", "\uFFFDc\n", "\uFFFD");
-    assertThat(doubts).singleElement().asString().startsWith("log line 2 has the byte 0xFF");
+  void an_invalid_byte_is_rejected_with_its_line() {
+    byte[] log = "a\r\nb\rc\u00FF\n".getBytes(ISO_8859_1);
+    assertThatThrownBy(() -> lines(reader(PROSE, "log", false), log))
+        .hasMessageStartingWith("log line 3 is not UTF-8")
+        .hasMessageContaining("iconv");
   }
 
   @Test
@@ -200,10 +198,11 @@ class TextLinesTest {
 
     assertThatThrownBy(() -> lines(reader, noise))
         .isInstanceOf(CorpusException.class)
-        .hasMessageContaining("not a text");
-    assertThatThrownBy(() -> texts(reader, "%PDF-1.4\n\0")).hasMessageContaining("is a PDF file");
-    assertThatThrownBy(() -> lines(reader, new byte[] {0x1F, (byte) 0x8B, 8}))
-        .hasMessageContaining("incomplete or damaged");
+        .hasMessageContaining("Unpack an archive");
+    assertThatThrownBy(() -> texts(reader, "%PDF-1.4\n\0"))
+        .hasMessageContaining("line 2 has a NUL");
+    assertThatThrownBy(() -> lines(reader(PROSE, "a.gz", false), new byte[] {0x1F, (byte) 0x8B, 8}))
+        .hasMessageContaining("not a complete gzip file");
     assertThatThrownBy(() -> texts(reader, "")).hasMessage("standard input is empty.");
   }
 }
