@@ -97,7 +97,7 @@ paths:
     post:
       summary: Send a snapshot of code, text or data to a core node
       description: >-
-        The message is the start of the body's SHA-256. It is the value for nas.run.code or nas.run.data in a search that is
+        The message is the start of the body's SHA-256. It is the value for nas.facts.code or nas.facts.data in a search that is
         submitted or amended within an hour. The files may have 4 GiB together, and those of code 50 MiB. An entry with the
         comment "executable" gets that permission. A request without a body asks for room, and gets 400 if there is enough.
       parameters:

@@ -122,9 +122,6 @@
         <git.is-installed>false</git.is-installed>
       </properties>
     </profile>
-  </profiles>
-
-  <profiles>
     <profile>
       <id>fixtures</id>
       <activation>

@@ -12,7 +12,7 @@ from . import configuration
 from .digest import Digest
 from .launcher import ConfigurationError
 
-KEY = "run.job"
+KEY = "facts.job"
 """Gives nas the inputs, which it compares with those of a run."""
 
 _BUDGET = ("budget.", "workers.", "finals.minibatches", "run.id")

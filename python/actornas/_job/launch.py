@@ -66,7 +66,7 @@ class Launch:
             known.add(f"a sample of {name}", sample)
         stem = known.stem(self._kind.function.removeprefix("search_"), stated | {"cluster": cluster})
         keys = keys | {inputs.KEY: known.text()}
-        self.fitted["run.caller"] = f"actornas.{self._kind.function}"
+        self.fitted["facts.caller"] = f"actornas.{self._kind.function}"
         if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
             self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
         try:

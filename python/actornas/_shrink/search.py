@@ -100,8 +100,8 @@ class Search:
         return {
             "search.pretrained": True,
             "supernet.extract": True,
-            "supernet.settings": job.stored(),
-            "supernet.bound-decision": SIZE,
+            "facts.supernet-settings": job.stored(),
+            "facts.bound-decision": SIZE,
             "yardstick": job.space.design(1.0),
             "start-with": designs,
             "search-space.decisions": configuration.decisions(job.space.decisions(job.bounds)),

@@ -17,54 +17,53 @@ import java.util.stream.Collectors;
  *
  * @param corpus the SHA-256 of the corpus
  * @param settings the settings that determine the result, by key
- * @param implied the values that a saved identity counts as having for the keys that it lacks,
- *     because they were added later. This component is not saved
  * @param ignored the keys that a saved identity may have, although they may change. This component
  *     is not saved
  */
 public record Identity(
-    String corpus,
-    Map<String, String> settings,
-    @JsonIgnore Map<String, String> implied,
-    @JsonIgnore Set<String> ignored) {
+    String corpus, Map<String, String> settings, @JsonIgnore Set<String> ignored) {
 
   public Identity {
     // sorted, so that equal settings are saved as equal bytes
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
-    implied = Map.copyOf(implied);
-    ignored = Set.copyOf(ignored);
-  }
 
-  public Identity(String corpus, Map<String, String> settings, Map<String, String> implied) {
-    this(corpus, settings, implied, Set.of());
+    ignored = Set.copyOf(ignored);
   }
 
   @JsonCreator
   public Identity(
       @JsonProperty("corpus") String corpus,
       @JsonProperty("settings") Map<String, String> settings) {
-    this(corpus, settings, Map.of());
+    this(corpus, settings, Set.of());
   }
 
   /** Returns a copy with one more setting. */
   public Identity with(String key, String value) {
     Map<String, String> all = new TreeMap<>(settings);
     all.put(key, value);
-    return new Identity(corpus, all, implied, ignored);
+    return new Identity(corpus, all, ignored);
   }
 
   /** Returns a copy that saves a key, but accepts any value of it in a saved identity. */
   public Identity changing(String key) {
     Set<String> free = new TreeSet<>(ignored);
     free.add(key);
-    return new Identity(corpus, settings, implied, free);
+    return new Identity(corpus, settings, free);
   }
 
   /** Returns a copy without the given keys, which also ignores them in a saved identity. */
   public Identity ignoring(Set<String> keys) {
     Map<String, String> rest = new TreeMap<>(settings);
     rest.keySet().removeAll(keys);
-    return new Identity(corpus, rest, implied, keys);
+    return new Identity(corpus, rest, keys);
+  }
+
+  /** Returns a copy that ignores the keys which another identity lacks. */
+  public Identity limitedTo(Identity other) {
+    Set<String> free = new TreeSet<>(settings.keySet());
+    free.removeAll(other.settings.keySet());
+    free.addAll(ignored);
+    return ignoring(free);
   }
 
   /**
@@ -75,11 +74,9 @@ public record Identity(
    *     values
    */
   public void requireSame(Identity now) throws UnfitFilesException {
-    Map<String, String> completed = new TreeMap<>(now.implied);
-    completed.keySet().retainAll(now.settings.keySet());
-    completed.putAll(settings);
-    completed.keySet().removeAll(now.ignored);
-    String changes = changes(completed, now.ignoring(now.ignored).settings);
+    Map<String, String> saved = new TreeMap<>(settings);
+    saved.keySet().removeAll(now.ignored);
+    String changes = changes(saved, now.ignoring(now.ignored).settings);
     if (!changes.isEmpty()) {
       throw new ChangedException("since it was started, " + changes);
     }

@@ -27,12 +27,12 @@ class IdentityTest {
   }
 
   @Test
-  void a_key_that_was_added_later_must_have_its_implied_value() {
-    Identity now = new Identity("text", SAVED.settings(), Map.of("a", "9", "d", "4", "e", "5"));
+  void a_limited_identity_accepts_any_value_of_a_key_that_the_other_lacks() {
+    Identity now = SAVED.with("d", "4");
 
-    assertThatCode(() -> SAVED.requireSame(now.with("d", "4"))).doesNotThrowAnyException();
-    assertThatThrownBy(() -> SAVED.requireSame(now.with("d", "6")))
-        .hasMessageStartingWith("since it was started, d has changed from 4 to 6.");
+    assertThatCode(() -> SAVED.requireSame(now.limitedTo(SAVED))).doesNotThrowAnyException();
+    assertThatThrownBy(() -> SAVED.requireSame(now.with("b", "6").limitedTo(SAVED)))
+        .hasMessageStartingWith("since it was started, b has changed from 2 to 6.");
   }
 
   @Test

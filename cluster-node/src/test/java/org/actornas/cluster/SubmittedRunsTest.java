@@ -162,7 +162,7 @@ class SubmittedRunsTest {
 
   @Test
   void a_run_stores_its_snapshot_and_needs_one_that_the_cluster_has() throws Exception {
-    String config = "nas.evaluation { kind = command, command = [echo] }\nnas.run.code = \"%s\"";
+    String config = "nas.evaluation { kind = command, command = [echo] }\nnas.facts.code = \"%s\"";
     String version = searches.uploads().save(new ByteArrayInputStream(new byte[] {1}));
     searches.begin("first", config.formatted(version));
     Disk.deleteAll(searches.folder().path().resolve(".uploads"));

@@ -96,7 +96,7 @@ class UploadTest {
   void the_runs_of_a_study_share_one_upload_that_is_larger_than_code() throws Exception {
     String version = client(TOKEN).upload(job(60 << 20), Optional.empty());
     SearchConfig search =
-        new ConfigSources().option("a test", "run.data", version).resolve().settings();
+        new ConfigSources().option("a test", "facts.data", version).resolve().settings();
     Path first = dir.resolve("runs/first");
     Path second = dir.resolve("runs/second");
 

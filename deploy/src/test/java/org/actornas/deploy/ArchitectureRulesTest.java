@@ -385,6 +385,7 @@ class ArchitectureRulesTest {
           "ClusterStatus",
           "ControllerProtocol",
           "CorpusFacts",
+          "Finalist",
           "HistoryFile",
           "HostProtocol",
           "HostedSearch",

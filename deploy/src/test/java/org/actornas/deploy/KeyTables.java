@@ -40,6 +40,9 @@ final class KeyTables {
     List<Section> sections = new ArrayList<>();
     List<List<String>> ungrouped = new ArrayList<>();
     for (Map.Entry<String, ConfigValue> entry : inOrder(parse("reference.conf"))) {
+      if (entry.getKey().equals("facts")) {
+        continue;
+      }
       if (entry.getValue() instanceof ConfigObject group) {
         sections.add(
             new Section(entry.getKey(), meaning(group), tables.rows(entry.getKey(), group)));

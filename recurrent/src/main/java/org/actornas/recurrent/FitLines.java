@@ -40,11 +40,7 @@ public final class FitLines {
             fit.request().text().units(),
             TrainingLength.inWords(model.passes()));
     List<Diagnostic> notes = new ArrayList<>();
-    if (!fit.request().open().hasDropout()) {
-      notes.add(
-          Diagnostic.note(
-              "dropout-given", "a rate of dropout is set, so the others are not fitted"));
-    }
+
     if (scored != given.corpus().maxScored()) {
       notes.add(
           Diagnostic.note(
@@ -90,7 +86,7 @@ public final class FitLines {
     if (given.recipe().fitsToText() && given.hasFinals()) {
       return List.of();
     }
-    if (given.recipe().fitsToText() && open.areIndependent()) {
+    if (given.recipe().fitsToText()) {
       return List.of(
           Diagnostic.note(
               "not-fitted",
@@ -101,7 +97,7 @@ public final class FitLines {
         ? List.of(
             Diagnostic.note(
                 "not-fitted",
-                "this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipe-reference.md"))
+                "this search has fixed sizes, so model and vocabulary do not follow from --time. See docs/recipe-reference.md"))
         : List.of();
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
@@ -19,8 +18,10 @@ import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.recipe.WorkerWeights;
 import org.actornas.recurrent.recipe.onestage.OneStageRecipe;
 import org.actornas.recurrent.recipe.retrain.RetrainingRecipe;
@@ -54,7 +55,9 @@ public final class SmallRecipes {
             0.1f,
             new SharedModelSettings.Extras(Normalization.NONE, false, false, SharedOptimizer.SGD));
     return RetrainingRecipe.of(
-        Optional.empty(),
+        training.sizing().bound().isEmpty()
+            ? RecipeName.FIXED
+            : cells.layout() instanceof PartsLayout ? RecipeName.PARTS : RecipeName.BOUNDED,
         model,
         Regularization.none(25, 0.25f),
         training,

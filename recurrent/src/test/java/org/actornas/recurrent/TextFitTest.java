@@ -45,7 +45,7 @@ class TextFitTest {
           new TrainingSettings.Limits(40, 0, Optional.empty()),
           32,
           1);
-  private static final OpenKeys ALL = new OpenKeys(key -> true, true);
+  private static final OpenKeys ALL = new OpenKeys(key -> true);
   private static final Teamwork USUAL_TEAM = new Teamwork(OptionalInt.empty(), true);
   private static final Device GPU = new Device("gpu:0");
 
@@ -104,7 +104,7 @@ class TextFitTest {
     int tokens = problem.corpus().load().facts().validTokens();
 
     assertThat(fit(problem, ALL, Device.CPU).values()).containsEntry(key, tokens / 21);
-    assertThat(fit(problem, new OpenKeys(open -> !open.equals(key), true), Device.CPU).values())
+    assertThat(fit(problem, new OpenKeys(open -> !open.equals(key)), Device.CPU).values())
         .doesNotContainKey(key);
 
     SmallRecipes.story(other, 400);
@@ -143,12 +143,13 @@ class TextFitTest {
   void a_key_that_the_user_has_set_gets_no_value_and_the_others_follow_it()
       throws SearchFailedException {
     OpenKeys open =
-        new OpenKeys(key -> !key.endsWith("hidden-size") && !key.endsWith("dropout.input"), false);
+        new OpenKeys(key -> !key.endsWith("hidden-size") && !key.endsWith("dropout.input"));
 
     TextFit fit = fit(oneStage(CostModel.CPU, 3600), open, Device.CPU);
 
     assertThat(fit.values())
-        .doesNotContainKeys(TRAINING + "hidden-size", TRAINING + "dropout.output")
+        .doesNotContainKeys(TRAINING + "hidden-size", TRAINING + "dropout.input")
+        .containsKey(TRAINING + "dropout.output")
         .containsEntry(OpenKeys.VOCABULARY, 1200);
   }
 
@@ -254,7 +255,7 @@ class TextFitTest {
             List.of(), new Announced(OptionalInt.of(workers), 0), teamwork, Device.CPU, true);
     return TextFit.of(
             oneStage(CostModel.CPU, 10),
-            new OpenKeys(key -> !key.endsWith("hidden-size"), true),
+            new OpenKeys(key -> !key.endsWith("hidden-size")),
             expected,
             () -> 0)
         .orElseThrow()

@@ -33,7 +33,6 @@ import org.actornas.protocol.trial.Objectives;
  * @param strategy a name such as {@code enas-memory}
  * @param recipe the name of the recipe; empty without a language model, and in the files of earlier
  *     versions
- * @param recipeNote which key has changed the defaults of others, and how; empty if none has
  * @param seed the seed of all random numbers
  * @param code the version and commit of the program
  * @param complete true if the search ran to its end; false if it was stopped
@@ -50,7 +49,6 @@ public record RunFacts(
     String id,
     String strategy,
     Optional<String> recipe,
-    Optional<String> recipeNote,
     long seed,
     String code,
     boolean complete,
@@ -118,8 +116,9 @@ public record RunFacts(
       }
       CorpusFacts.addOmittedKeys(json.path("corpus"));
       if (json instanceof ObjectNode object) {
-        List.of("objectives", "corpus", "recipe", "recipe_note")
+        List.of("objectives", "corpus", "recipe")
             .forEach(key -> object.putIfAbsent(key, object.nullNode()));
+        object.remove("recipe_note");
         object.putIfAbsent("amounts", object.objectNode());
       }
       if (json.path("objectives") instanceof ObjectNode wanted) {

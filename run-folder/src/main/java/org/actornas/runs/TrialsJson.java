@@ -32,7 +32,7 @@ public final class TrialsJson {
   /**
    * Returns one object on one line.
    *
-   * @param job the value of {@code run.job}
+   * @param job the value of {@code facts.job}
    */
   public static String of(RunSnapshot run, Path folder, String job) {
     Objectives shown = run.shown();

@@ -48,7 +48,6 @@ class RunFactsTest {
             "r",
             "enas",
             Optional.of("fixed"),
-            Optional.empty(),
             1,
             "",
             true,

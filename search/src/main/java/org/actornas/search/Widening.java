@@ -153,7 +153,7 @@ public final class Widening {
   static Optional<WiderSpace> sinceCheckpoint(
       Path run, SearchParts parts, Map<String, String> settings) throws IOException {
     Identity identity = parts.identity();
-    String saved = settings.getOrDefault(KEY, identity.implied().getOrDefault(KEY, "nothing"));
+    String saved = settings.getOrDefault(KEY, "nothing");
     if (!saved.equals(identity.settings().get(KEY))
         && parts.runsTrials()
         && Files.exists(copy(run, saved))) {

@@ -44,6 +44,7 @@ class RunSnapshotTest {
     return RunSnapshot.of(
         RunState.RUNNING,
         new ConfigSources()
+            .assignment("run.recipe=fixed")
             .assignment("search.epochs=4")
             .assignment("finals.budget=0")
             .assignment("search.final-samples=" + CANDIDATES)

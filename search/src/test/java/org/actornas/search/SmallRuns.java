@@ -38,6 +38,7 @@ public final class SmallRuns {
   private static final List<String> WORDS = List.of("a", "b", "c", "d", "e", "f");
   private static final List<String> SETTINGS =
       List.of(
+          "run.recipe=fixed",
           "search-space.nodes=3",
           "corpus.vocabulary.max-size=0",
           "model.hidden-size=8",

@@ -26,6 +26,7 @@ public final class TinySearch {
   private static SearchConfig config(String... assignments) throws InvalidConfigException {
     ConfigSources sources = new ConfigSources();
     Stream.of(
+            "run.recipe=fixed",
             "model.hidden-size=6",
             "model.batch-size=4",
             "model.bptt-steps=5",

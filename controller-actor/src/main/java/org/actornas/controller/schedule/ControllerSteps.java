@@ -1,6 +1,5 @@
 package org.actornas.controller.schedule;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -324,7 +323,6 @@ public final class ControllerSteps {
    * @param steps the steps, in the order of sampling
    * @param rewarded the IDs of the tasks whose rewards have arrived, in the order of arrival
    */
-  @JsonIgnoreProperties("ranked") // some stored checkpoints repeat the history's rewards here
   public record Snapshot(List<SavedStep> steps, List<Long> rewarded) {}
 
   Snapshot snapshot() {

@@ -1,6 +1,5 @@
 package org.actornas.controller.task;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import org.actornas.runs.plan.Variant;
  * @param variant empty if it has the settings of the configuration
  * @param bracket its place along the front, from 0. It competes only there
  * @param leader the best value in its bracket after the last round in which it took part
+ * @param secondsPerStep NaN unless it has just been {@link #timed}
  */
 public record Finalist(
     Trial trial,
@@ -33,9 +33,8 @@ public record Finalist(
     long done,
     Optional<Variant> variant,
     int bracket,
-    OptionalDouble leader) {
-  /** Checkpoints have a yardstick's speed under this name in its result, until its next lease. */
-  private static final String SECONDS_PER_STEP = "nas.seconds_per_step";
+    OptionalDouble leader,
+    double secondsPerStep) {
 
   public static Finalist entering(Trial candidate, boolean yardstick, Optional<Variant> variant) {
     return new Finalist(
@@ -45,40 +44,44 @@ public record Finalist(
         0,
         variant,
         0,
-        OptionalDouble.empty());
+        OptionalDouble.empty(),
+        Double.NaN);
   }
 
   public Finalist in(int place) {
-    return new Finalist(trial, yardstick, restarts, done, variant, place, leader);
+    return new Finalist(trial, yardstick, restarts, done, variant, place, leader, secondsPerStep);
   }
 
   public Finalist as(Optional<Variant> other) {
-    return new Finalist(trial, yardstick, restarts, done, other, bracket, leader);
+    return new Finalist(trial, yardstick, restarts, done, other, bracket, leader, secondsPerStep);
   }
 
   public Finalist ledBy(double value) {
     return new Finalist(
-        trial, yardstick, restarts, done, variant, bracket, OptionalDouble.of(value));
+        trial,
+        yardstick,
+        restarts,
+        done,
+        variant,
+        bracket,
+        OptionalDouble.of(value),
+        secondsPerStep);
   }
 
   public Finalist trained(Trial result, long minibatches) {
-    return new Finalist(result, yardstick, restarts, minibatches, variant, bracket, leader);
+    return new Finalist(
+        result, yardstick, restarts, minibatches, variant, bracket, leader, Double.NaN);
   }
 
   public Finalist restarted(Trial result) {
-    return new Finalist(result, yardstick, restarts + 1, 0, variant, bracket, leader);
+    return new Finalist(
+        result, yardstick, restarts + 1, 0, variant, bracket, leader, secondsPerStep);
   }
 
   /** Returns a model that has shown its speed, and begins anew. */
-  public Finalist timed(double secondsPerStep) {
-    List<Report.NamedNumber> numbers = new ArrayList<>(trial.result().numbers());
-    numbers.add(new Report.NamedNumber(SECONDS_PER_STEP, secondsPerStep));
-    return trained(trial.with(Report.of(trial.reward(), numbers)), 0);
-  }
-
-  /** NaN unless it has just been {@link #timed}. */
-  public double secondsPerStep() {
-    return trial.result().number(SECONDS_PER_STEP);
+  public Finalist timed(double seconds) {
+    Trial begun = trial.with(Report.of(trial.reward(), trial.result().numbers()));
+    return new Finalist(begun, yardstick, restarts, 0, variant, bracket, leader, seconds);
   }
 
   /** What its latest lease has shown. */

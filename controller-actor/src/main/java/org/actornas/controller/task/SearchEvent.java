@@ -1,7 +1,5 @@
 package org.actornas.controller.task;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,31 +35,12 @@ public sealed interface SearchEvent {
       List<Architecture> architectures,
       List<Double> entropies,
       List<Double> logProbabilities,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Architecture> replacements)
+      List<Architecture> replacements)
       implements SearchEvent {
     public StepSampled {
       architectures = List.copyOf(architectures);
       entropies = List.copyOf(entropies);
       logProbabilities = List.copyOf(logProbabilities);
-    }
-
-    /** A step in a checkpoint, which lists replacements only if it has any. */
-    static final class Stored {
-      public long policyVersion;
-      public List<Architecture> architectures = List.of();
-      public List<Double> entropies = List.of();
-      public List<Double> logProbabilities = List.of();
-      public List<Architecture> replacements = List.of();
-    }
-
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static StepSampled read(Stored step) {
-      return new StepSampled(
-          step.policyVersion,
-          step.architectures,
-          step.entropies,
-          step.logProbabilities,
-          step.replacements);
     }
 
     /** Lists each cell several times in a row. */

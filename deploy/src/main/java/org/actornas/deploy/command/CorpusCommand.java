@@ -40,7 +40,7 @@ final class CorpusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
-    Corpus corpus = CorpusChecks.resolve(config.sources()).settings().corpus().load();
+    Corpus corpus = CorpusChecks.resolve(config.sources().forText()).settings().corpus().load();
     try {
       for (Split split : Split.values()) {
         if (Files.exists(out.resolve(split.label() + ".txt"))) {

@@ -30,7 +30,7 @@ record DataUpload(ClusterClient client, Consumer<String> lines) {
   private static final String REMEDY =
       "If the worker nodes share your folder, set evaluation.snapshot = false";
 
-  /** Returns the value of {@code run.data}; empty if nothing is sent. */
+  /** Returns the value of {@code facts.data}; empty if nothing is sent. */
   String send(SentData data) throws CommandException, ClusterException, InterruptedException {
     SearchConfig search = data.search();
     if (data.names().isEmpty()) {

@@ -46,7 +46,7 @@ import org.actornas.text.corpus.Split;
  */
 record FineTuning(
     ArchitectureJson cell, BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
-  private static final String SEEN_LINES = "nas.corpus.seen-lines";
+  private static final String SEEN_LINES = "nas.facts.seen-lines";
   private static final String TRAINING = OpenKeys.TRAINING;
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
@@ -123,14 +123,14 @@ record FineTuning(
                 TrainingRun.settings(run, wanted.settings())
                     .slowed(
                         BaseModel.isIn(run) || !wanted.settings().recipe().searches() ? 1 : SLOWER))
-            .with("nas.run.text", "")
+            .with("nas.facts.text", "")
             .with("nas.run.warm-start", "");
     config =
         unlessGiven(
             config,
             "nas.run.directory",
             run.toAbsolutePath().normalize().resolveSibling("").toString());
-    config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
+    config = config.with("nas.facts.ignores-tracked-files", false);
     boolean hasText = hasText(run, config, base);
     if (!hasText) {
       config = forOtherText(run, config, base);
@@ -185,7 +185,7 @@ record FineTuning(
   private static ResolvedConfig forOtherText(Path run, ResolvedConfig wanted, BaseModel base)
       throws CommandException, SearchFailedException {
     ResolvedConfig config = wanted.with(SEEN_LINES, "");
-    config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.STRICT.label());
+    config = unlessGiven(config, "nas.facts.text-rules", Reading.Formats.STRICT.label());
     config = unlessGiven(config, "nas.corpus.splits", Reading.Splits.DISTINCT.label());
     if (!isDistinct(config)) {
       return config;

@@ -62,7 +62,6 @@ final class RunCommand implements Callable<Integer> {
   private static final Set<String> SHOWN_ELSEWHERE =
       Set.of(
           "buffer-updated",
-          "defaults-changed",
           "epoch-finished",
           "evaluation-promoted",
           "evaluation-stopped",
@@ -139,13 +138,7 @@ final class RunCommand implements Callable<Integer> {
     Diagnostic.lines(written.notes(), output.isQuiet()).forEach(lines);
     ResolvedConfig resolved =
         CorpusChecks.here(
-            CorpusChecks.fitted(
-                written,
-                first ->
-                    first
-                        .plus(TextArgument.suggestion(written, "run"))
-                        .lines(output.isQuiet())
-                        .forEach(lines)));
+            CorpusChecks.fitted(written, first -> first.lines(output.isQuiet()).forEach(lines)));
 
     List<Diagnostic> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);

@@ -28,7 +28,7 @@ class SourceOptions {
       names = "--recipe",
       paramLabel = "NAME",
       description =
-          "Recipe of the language model: one-stage, parts, bounded or fixed. With it, no key chooses another recipe.")
+          "Recipe of the language model: one-stage (the default), parts, bounded or fixed.")
   private @Nullable String recipe;
 
   @Option(
@@ -60,7 +60,7 @@ class SourceOptions {
   @Option(
       names = "--parameters",
       paramLabel = "N",
-      description = "Most weights of the language model, such as 500k or 3M; 0 for fixed sizes.")
+      description = "Most weights of the language model, such as 500k or 3M.")
   private @Nullable String parameters;
 
   @Option(

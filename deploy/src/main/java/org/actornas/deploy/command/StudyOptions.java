@@ -129,10 +129,7 @@ final class StudyOptions {
             .anyMatch(StrategyName::learnsFromGradients)) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "darts cannot decide the parts, and all searches of a study need one search space. "
-              + (settings.recipeChoice().isNamed()
-                  ? "Choose --recipe fixed or bounded, without parts"
-                  : "Add --set search-space.parts=false"));
+          "darts cannot decide the parts, and all searches of a study need one search space. Choose --recipe fixed or bounded, without parts");
     }
     Map<String, Method> labels = new HashMap<>();
     for (Method method : lists.strategies()) {

@@ -109,7 +109,7 @@ record StudySearches(
         plan.planner()
             .sources(run)
             .assignment(StartFolder.KEY + "=" + start)
-            .option("a study", "study.name", String.valueOf(study.getFileName()))
+            .option("a study", "facts.study", String.valueOf(study.getFileName()))
             .option("--out", "run.directory", study.toString())
             .option("--run-id", "run.id", name);
     try {

@@ -198,7 +198,7 @@ final class SubmitCommand implements Callable<Integer> {
             .sources()
             .forCluster()
             .varying(searches.sourceOfVariants(), run.variant())
-            .option("--run-id", "study.name", name)
+            .option("--run-id", "facts.study", name)
             .option("--run-id", "run.id", name.isEmpty() ? run.id() : name + "-" + run.id());
     run.settings(study).forEach((key, value) -> sources.option("a study", key, value));
     return sources;
@@ -241,7 +241,7 @@ final class SubmitCommand implements Callable<Integer> {
               "not-fitted",
               "this machine cannot read the text, so size, vocabulary and dropout are not fitted to it"));
     }
-    TextArgument.suggestion(resolved, "submit").forEach(this::print);
+
     String run =
         client.submit(
             resolved.settings().run().id(),

@@ -5,14 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.search.config.ResolvedConfig;
-import org.actornas.search.config.SearchConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** The argument of {@code nas run book.txt}, which names a text and implies the main recipe. */
+/** The argument of {@code nas run book.txt}, which names a text . */
 final class TextArgument {
   /** The name of this mixin in each command. */
   static final String NAME = "text";
@@ -20,7 +17,7 @@ final class TextArgument {
   @Parameters(
       paramLabel = "TEXT",
       arity = "0..1",
-      description = "Text file or folder of files. Short for --text TEXT --recipe one-stage.")
+      description = "Text file or folder of files. Short for --text TEXT .")
   private @Nullable String text;
 
   /** Checks the argument, if there is one, and adds it to the options of its command. */
@@ -70,31 +67,5 @@ final class TextArgument {
   String tooMany(List<String> further) {
     return "expected one text, but found %s and %s. For several files, name their folder"
         .formatted(text, further.size() == 1 ? further.get(0) : further.size() + " more");
-  }
-
-  /**
-   * Points to the argument if a user's text gets its recipe by default. A recipe that a key has
-   * chosen has a note of its own.
-   */
-  static List<Diagnostic> suggestion(ResolvedConfig written, String command) {
-    SearchConfig settings = written.settings();
-    boolean isDefault =
-        written.isDefault("nas.run.recipe")
-            && settings.recipeChoice().note().isEmpty()
-            && settings.recipe().fitsToText()
-            && settings.finals().budget() > 0;
-    return settings
-        .text()
-        .filter(own -> isDefault && !own.isGlosses())
-        .map(
-            own ->
-                Diagnostic.note(
-                    "older-recipe",
-                    "this text gets the older recipe %s by default. For one-stage: %s"
-                        .formatted(
-                            settings.recipe().name().label(),
-                            SuggestedCommand.of(command, own.path()))))
-        .stream()
-        .toList();
   }
 }

@@ -185,7 +185,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     ConfigSources sources =
         run == null
-            ? config.sources().forTraining().continuingNamedRun()
+            ? config.sources().continuingNamedRun()
             : config.sourcesOver(RunDirectory.config(run));
     ResolvedConfig wanted =
         run == null ? sources.resolve() : SentText.orOfRun(sources.resolve(), run);
@@ -210,11 +210,11 @@ final class TrainCommand implements Callable<Integer> {
         && config.namesText()
         && !hasSameText
         && (namesOtherFolder(run, wanted) || FineTuning.isWanted(run, wanted.settings()))) {
-      assignment = fineTuning(run, here(wanted, false));
+      assignment = fineTuning(run, here(wanted));
     } else if (isBest() && run != null && showsEarlierResult(run, wanted)) {
       return ExitCode.OK.code();
     } else {
-      assignment = assignment(run, here(isBest() ? wanted : BaseKeys.without(wanted), run == null));
+      assignment = assignment(run, here(isBest() ? wanted : BaseKeys.without(wanted)));
     }
     return inFolder(
         assignment.directory(),
@@ -372,11 +372,11 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /** Adapts a configuration to this machine, and describes it. */
-  private ResolvedConfig here(ResolvedConfig wanted, boolean isNew) throws CommandException {
+  private ResolvedConfig here(ResolvedConfig wanted) throws CommandException {
     ResolvedConfig resolved = CorpusChecks.here(wanted.withTrainingPrecision());
     resolved.notes().forEach(note -> err.println(note.line()));
     if (!json) {
-      RecipeLines.ofTraining(resolved.settings(), isNew).forEach(this::log);
+      RecipeLines.ofTraining(resolved.settings()).forEach(this::log);
     }
     SettingNotes.ofTraining(resolved).forEach(note -> err.println(note.line()));
     return resolved;

@@ -49,11 +49,7 @@ final class ValidateCommand implements Callable<Integer> {
           .forEach(warning -> last.add(warning.line()));
       boolean onlyWarnings = quiet || json;
       ResolvedConfig resolved =
-          CorpusChecks.fitted(
-              written,
-              first ->
-                  last.addAll(
-                      first.plus(TextArgument.suggestion(written, "run")).lines(onlyWarnings)));
+          CorpusChecks.fitted(written, first -> last.addAll(first.lines(onlyWarnings)));
       Workload data =
           LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load);
       last.addAll(Diagnostic.lines(data.diagnostics(), onlyWarnings));

@@ -16,7 +16,7 @@ import org.actornas.search.problem.StartFolder;
 public final class SearchPlanner {
   /** The keys that say only where a search is, and how it came to be planned. */
   private static final Set<String> OF_NO_RESULT =
-      Set.of("nas.run.directory", "nas.run.id", "nas." + StartFolder.KEY, "nas.study.varied");
+      Set.of("nas.run.directory", "nas.run.id", "nas." + StartFolder.KEY, "nas.facts.varied");
 
   private final StudySettings settings;
   private final String option;

@@ -140,7 +140,7 @@ public record StudyRun(
     settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
     // the config.conf of this search repeats only this search
     List.of("study.seeds", "study.strategies", "study.vary").forEach(key -> settings.put(key, ""));
-    settings.put("study.varied", String.join(",", variant.keySet()));
+    settings.put("facts.varied", String.join(",", variant.keySet()));
     settings.keySet().removeAll(variant.keySet());
     return settings;
   }

@@ -53,7 +53,7 @@ public final class VariedKeys {
   }
 
   static boolean canVary(String key) {
-    return !key.startsWith("run.") && !key.startsWith("study.");
+    return !key.startsWith("run.") && !key.startsWith("study.") && !key.startsWith("facts.");
   }
 
   private static Map<String, String> with(Map<String, String> before, String key, String value) {

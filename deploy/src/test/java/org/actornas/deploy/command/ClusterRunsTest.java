@@ -152,7 +152,7 @@ class ClusterRunsTest {
           "--config=" + runs.resolve("tuned.conf"),
           "--out=" + home,
           "--run-id=" + words[0],
-          "--set=study.name=" + words[1],
+          "--set=facts.study=" + words[1],
           "--seed=" + words[2]);
     }
 

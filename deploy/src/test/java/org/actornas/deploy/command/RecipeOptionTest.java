@@ -37,22 +37,19 @@ class RecipeOptionTest {
   }
 
   @Test
-  void a_run_names_the_key_that_chose_its_recipe_and_what_else_has_changed() throws IOException {
-    List<String> lines = run("").err().lines().toList();
+  void a_run_names_its_recipe() throws IOException {
+    assertThat(run(" --recipe=fixed").err())
+        .startsWith("recipe fixed: cells of 12 nodes, 8 hidden units, SGD");
+    assertThat(RunFacts.read(folder.resolve("run")).recipe()).contains("fixed");
+    assertThat(folder.resolve("run/logs/local.jsonl")).content().contains("\"recipe\":\"fixed\"");
+  }
 
-    RunFacts facts = RunFacts.read(folder.resolve("run"));
-    assertThat(facts.recipe()).contains("fixed");
-    assertThat(facts.recipeNote().orElseThrow())
-        .startsWith(
-            "finals.budget and model.hidden-size chose the recipe fixed in place of bounded")
-        .contains("search-space.nodes from 4 to 12");
-    assertThat(lines)
-        .startsWith(
-            "recipe fixed: cells of 12 nodes, 8 hidden units, SGD",
-            "note: " + facts.recipeNote().orElseThrow());
-    assertThat(folder.resolve("run/logs/local.jsonl"))
-        .content()
-        .contains("\"recipe\":\"fixed\"", "defaults-changed");
+  @Test
+  void a_text_has_the_same_settings_as_an_argument_and_as_an_option() {
+    Ended argument = SmallSearch.plain("validate", "glosses");
+
+    assertThat(argument.out()).contains("recipe = \"one-stage\"");
+    assertThat(SmallSearch.plain("validate", "--text=glosses").out()).isEqualTo(argument.out());
   }
 
   @Test
@@ -71,7 +68,7 @@ class RecipeOptionTest {
         .contains("recipe=bounded");
     assertThat(SmallSearch.plain("show", run).out()).containsPattern("recipe +bounded: cells of");
     assertThat(RunFacts.read(Path.of(run)).recipe()).contains("bounded");
-    assertThat(RunFacts.read(Path.of(run)).recipeNote()).isEmpty();
+
     assertThat(
             SmallSearch.plain("train", run, "--epochs=1", "--set=from-scratch.batch-size=2").err())
         .startsWith("recipe bounded: sizes that fill 5,000 parameters, AdamW");
@@ -84,7 +81,7 @@ class RecipeOptionTest {
   }
 
   @Test
-  void with_a_name_one_rate_of_dropout_leaves_the_others_fitted_to_the_text() {
+  void one_rate_of_dropout_leaves_the_others_fitted_to_the_text() {
     Config usual = dropout();
     Config changed = dropout("--set=from-scratch.dropout.input=0.45");
 

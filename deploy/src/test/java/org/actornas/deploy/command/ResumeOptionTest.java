@@ -250,7 +250,6 @@ class ResumeOptionTest {
         "r",
         "enas",
         Optional.of("fixed"),
-        Optional.empty(),
         7,
         "code",
         complete,

@@ -5,30 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.actornas.deploy.command.SmallSearch.Ended;
-import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SettingsWithoutEffectTest {
   @TempDir private Path folder;
-
-  @Test
-  void the_keys_of_a_journal_are_accepted_with_a_note_that_omits_their_values() {
-    Path core = StoredRuns.named("journal").folder().resolve("core.conf");
-
-    Ended ended =
-        SmallSearch.plain(
-            "validate",
-            "--preset=demo",
-            "--json",
-            "--config=" + core,
-            "--set=cluster.journal.password=secret");
-
-    assertThat(ended.code()).as(ended.err()).isZero();
-    assertThat(ended.err()).contains("nas.cluster.journal has no effect");
-    assertThat(ended.out() + ended.err()).doesNotContain("secret");
-    assertThat(SmallSearch.plain("validate", "--preset=demo").err()).doesNotContain("no effect");
-  }
 
   @Test
   void train_accepts_workers_and_strategy_with_a_note() throws IOException {

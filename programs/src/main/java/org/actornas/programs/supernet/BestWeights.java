@@ -1,9 +1,11 @@
 package org.actornas.programs.supernet;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -11,6 +13,8 @@ import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.TrainingFacts;
+import org.jspecify.annotations.Nullable;
 
 /** The weights that had the best validation of one training. */
 final class BestWeights {
@@ -34,6 +38,34 @@ final class BestWeights {
    * @param memorizes whether any validation so far has shown that
    */
   record Validation(long minibatches, Report report, double laterLoss, boolean memorizes) {}
+
+  /** A validation in best.json. */
+  record Saved(long minibatches, Answer report, double laterLoss, boolean memorizes) {
+    static Saved of(Validation best) {
+      Report report = best.report;
+      Answer answer =
+          new Answer(
+              report.reward(), report.numbers(), report.failure(), report.facts().orElse(null));
+      return new Saved(best.minibatches, answer, best.laterLoss, best.memorizes);
+    }
+
+    Validation validation() {
+      return new Validation(minibatches, report.report(), laterLoss, memorizes);
+    }
+  }
+
+  /** The part of a report that a validation fills. Its facts may also stand among its numbers. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Answer(
+      double reward,
+      List<Report.NamedNumber> numbers,
+      String failure,
+      @Nullable TrainingFacts facts) {
+    Report report() {
+      Report plain = new Report(reward, numbers, failure).withFactsApart();
+      return facts == null ? plain : plain.with(facts);
+    }
+  }
 
   private final Objectives objectives;
   private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN, false);
@@ -75,7 +107,7 @@ final class BestWeights {
   /** Whether the model of a saved state memorizes. */
   static boolean memorizesIn(Path state) throws IOException {
     Path file = state.resolve(VALIDATION);
-    return Files.exists(file) && JSON.readValue(file.toFile(), Validation.class).memorizes;
+    return Files.exists(file) && JSON.readValue(file.toFile(), Saved.class).memorizes;
   }
 
   private void keep(Map<BlockName, float[]> all) {
@@ -105,7 +137,7 @@ final class BestWeights {
    */
   Map<String, FolderShelf.Content> save(Path state, Map<BlockName, float[]> current)
       throws IOException {
-    JSON.writeValue(state.resolve(VALIDATION).toFile(), best);
+    JSON.writeValue(state.resolve(VALIDATION).toFile(), Saved.of(best));
     return areAmong(current) ? Map.of() : Map.of(BLOCKS, BlockFile.of(blocks));
   }
 
@@ -113,7 +145,7 @@ final class BestWeights {
   void load(Path state, Map<BlockName, float[]> weights) throws IOException {
     if (Files.exists(state.resolve(VALIDATION))) {
       keep(weights);
-      best = JSON.readValue(state.resolve(VALIDATION).toFile(), Validation.class);
+      best = JSON.readValue(state.resolve(VALIDATION).toFile(), Saved.class).validation();
     }
   }
 }

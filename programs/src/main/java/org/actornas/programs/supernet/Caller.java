@@ -16,13 +16,13 @@ public enum Caller {
     this.module = module;
   }
 
-  /** The value of {@code run.caller}. */
+  /** The value of {@code facts.caller}. */
   public String function() {
     return function;
   }
 
   /**
-   * Returns the caller of a run without {@code run.caller}. A job for a cluster names its module.
+   * Returns the caller of a run without {@code facts.caller}. A job for a cluster names its module.
    * Stored runs and older packages have a fixed command in its place.
    */
   public static Caller implied(List<String> command) {

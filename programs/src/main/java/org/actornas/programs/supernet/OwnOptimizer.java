@@ -20,21 +20,15 @@ final class OwnOptimizer {
   /** Leaves room for the cursor in the 255 characters of a name. */
   private static final int LONGEST_NAME = 230;
 
-  private final boolean isOn;
-
   /** The program's blocks that differ from those of the same names in the store. */
   private final Map<BlockName, float[]> own = new TreeMap<>();
-
-  OwnOptimizer(boolean isOn) {
-    this.isOn = isOn;
-  }
 
   /** Chooses the state with which a work begins. */
   void begin(Work.TrainShared work, Map<BlockName, float[]> stored) {
     if (!work.compressed()) {
       own.clear();
     }
-    if (isOn && work.inRound() && !work.compressed()) {
+    if (work.inRound() && !work.compressed()) {
       String prefix = prefixOf(work);
       stored.forEach(
           (name, block) -> {
@@ -65,7 +59,7 @@ final class OwnOptimizer {
   /** Takes a changed block of state. Returns its name in the store; empty if it stays here. */
   Optional<BlockName> changed(Work.TrainShared work, BlockName name, float[] block) {
     String text = name.text();
-    if (!isOn || !work.inRound() || !text.startsWith(PREFIX) || text.length() > LONGEST_NAME) {
+    if (!work.inRound() || !text.startsWith(PREFIX) || text.length() > LONGEST_NAME) {
       return Optional.of(name);
     }
     own.put(name, block);

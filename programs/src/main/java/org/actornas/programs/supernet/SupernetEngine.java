@@ -86,7 +86,7 @@ public final class SupernetEngine implements Engine {
             copies
                 .toAbsolutePath()
                 .resolve(Work.TrainModel.PREFIX + program.folder().getFileName()));
-    this.optimizer = new OwnOptimizer(settings.training().ownOptimizers());
+    this.optimizer = new OwnOptimizer();
     this.training = new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
   }
 

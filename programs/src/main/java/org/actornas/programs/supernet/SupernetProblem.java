@@ -54,14 +54,12 @@ public record SupernetProblem(
    *
    * @param retrainMinibatches the length of a training from scratch in a study
    * @param trialMinibatches the length of a trial's own training; 0 with shared weights
-   * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
    * @param settings a text for the program; may be empty
    */
   public record Training(
       long seed,
       int retrainMinibatches,
       int trialMinibatches,
-      boolean ownOptimizers,
       TrainingRules rules,
       String settings,
       Caller caller) {}

@@ -94,7 +94,7 @@ final class TrainableSubnet implements Trainable {
     this.best =
         kept.flatMap(Kept::best)
             .or(() -> Optional.of(new BestWeights(settings.objectives())))
-            .filter(any -> rules.keepsBest() && !work.assists() && !work.isRetraining());
+            .filter(any -> !work.assists() && !work.isRetraining());
   }
 
   @Override

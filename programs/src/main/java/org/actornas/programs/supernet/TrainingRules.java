@@ -3,7 +3,6 @@ package org.actornas.programs.supernet;
 /**
  * How the program of a supernet trains.
  *
- * @param keepsBest whether a trained model has its {@link BestWeights}, and not its last ones
  * @param uniformShare the share of the shared training in which all options take turns
  * @param designs whether simple designs and their mixtures enter the finals
  * @param soapSize the longest side of a matrix that search_model rotates in a model's own training
@@ -12,7 +11,6 @@ package org.actornas.programs.supernet;
  *     weights compete too
  */
 public record TrainingRules(
-    boolean keepsBest,
     Rate rate,
     float uniformShare,
     boolean designs,

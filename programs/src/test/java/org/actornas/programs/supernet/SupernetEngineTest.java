@@ -47,7 +47,7 @@ class SupernetEngineTest {
 
   @TempDir private Path folder;
   private TrainingRules rules =
-      new TrainingRules(false, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
+      new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
   private int trialMinibatches;
   private Duration timeout = Duration.ofMinutes(1);
 
@@ -180,7 +180,7 @@ class SupernetEngineTest {
       assertThat(meetings).containsExactly(10L, 20L, share.steps(40), 10L);
     }
     set("");
-    rules = new TrainingRules(false, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0.5f, false);
+    rules = new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0.5f, false);
     try (Engine engine = engine("")) {
       // three mean changes of 2 give the velocities 2, 3 and 3.5
       assertThat(engine.trainModel(work, other).reports().get(0).number("accuracy"))
@@ -361,7 +361,7 @@ class SupernetEngineTest {
 
   @Test
   void each_saved_state_has_the_model_of_the_best_validation() throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
+    rules = new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("overfits")) {
       for (int from : List.of(0, 15, 60)) {
         int until = from == 0 ? 15 : from + 45;
@@ -380,7 +380,7 @@ class SupernetEngineTest {
   @Test
   void an_extracted_finalist_is_validated_before_its_first_step_and_trials_do_not_see_it()
       throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, true);
+    rules = new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, true);
     try (Engine engine = engine("")) {
       List<BlockValue> base = engine.initialValues();
       engine.install(base);
@@ -409,7 +409,7 @@ class SupernetEngineTest {
   @ParameterizedTest
   @CsvSource({"15", "20", "150"})
   void a_finalist_ends_with_its_best_weights_wherever_a_lease_ends(int pause) throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
+    rules = new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("overfits")) {
       Report last = Report.failed("no lease");
       for (int from : List.of(0, pause)) {
@@ -430,7 +430,7 @@ class SupernetEngineTest {
 
   @Test
   void a_finalist_is_validated_with_its_average_until_its_last_step() throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, true, 0, 0, false);
+    rules = new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, true, 0, 0, false);
     try (Engine engine = engine("averages")) {
       assertThat(leg(engine, 0, 0, 2).number("batch")).isEqualTo(1);
       assertThat(leg(engine, 0, 2, 4).number("batch")).isZero();
@@ -439,7 +439,7 @@ class SupernetEngineTest {
 
   @Test
   void shared_weights_and_finalists_warm_up_to_the_factor_on_the_rate() throws IOException {
-    rules = new TrainingRules(false, new TrainingRules.Rate(64, 63, 1), 0, false, 0, 0, false);
+    rules = new TrainingRules(new TrainingRules.Rate(64, 63, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("")) {
       train(engine, engine.initialValues(), false);
 
@@ -504,7 +504,7 @@ class SupernetEngineTest {
                 program, Map.of("CLASSPATH", System.getProperty("java.class.path")), () -> {}),
             folder),
         new SupernetEngine.Settings(
-            new SupernetProblem.Training(1, 4, trialMinibatches, true, rules, "", Caller.NONE),
+            new SupernetProblem.Training(1, 4, trialMinibatches, rules, "", Caller.NONE),
             new Objectives(
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,

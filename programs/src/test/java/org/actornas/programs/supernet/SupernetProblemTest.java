@@ -32,8 +32,7 @@ class SupernetProblemTest {
             1,
             500,
             0,
-            true,
-            new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false),
+            new TrainingRules(new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false),
             "",
             Caller.NONE),
         new FinalsPlan.Limits(

@@ -32,10 +32,7 @@ public enum LogEvent implements Labelled {
           "strategy_name"),
       "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
           + " evaluates the architectures, there is no `corpus`, no `vocabulary` and no `recipe`. Only a strategy of your own has a `strategy_name`."),
-  DEFAULTS_CHANGED(
-      Level.INFO,
-      List.of("note"),
-      "The search names no recipe, and a key has chosen it or has changed the defaults of other keys."),
+
   TRIALS_LIMITED(
       Level.INFO,
       List.of("timeout_seconds", "counts", "attempts"),

@@ -1,9 +1,5 @@
 package org.actornas.protocol.trial;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 
@@ -25,15 +21,10 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param step the number of the controller step in the whole search, from 0. After the last
    *     epoch, it is the number of the candidate, from 0
    * @param confirms whether the trial repeats an architecture that was chosen for its earlier
-   *     result. Only the history stores it
+   *     result
    */
-  @JsonIgnoreProperties("confirms")
   public record Position(Phase stage, int epoch, long step, boolean confirms) {
-    @JsonCreator
-    public Position(
-        @JsonProperty("stage") Phase stage,
-        @JsonProperty("epoch") int epoch,
-        @JsonProperty("step") long step) {
+    public Position(Phase stage, int epoch, long step) {
       this(stage, epoch, step, false);
     }
   }
@@ -46,9 +37,8 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param policyVersion the version of the policy that sampled the architecture
    * @param weightsVersion the version of the shared weights
    * @param replacement whether the search has chosen the architecture, because the strategy
-   *     repeated itself. Only the history stores it
+   *     repeated itself
    */
-  @JsonIgnoreProperties("replacement")
   public record Origin(
       double entropy, String worker, long policyVersion, long weightsVersion, boolean replacement) {
     /** Stands for the worker of a result that the user has given. */
@@ -57,18 +47,12 @@ public record Trial(Position position, Architecture architecture, Report result,
     /** Stands for the worker of a final candidate that has the result of its trial. */
     public static final String TRIAL = "its-trial";
 
-    @JsonCreator
-    public Origin(
-        @JsonProperty("entropy") double entropy,
-        @JsonProperty("worker") String worker,
-        @JsonProperty("policyVersion") long policyVersion,
-        @JsonProperty("weightsVersion") long weightsVersion) {
+    public Origin(double entropy, String worker, long policyVersion, long weightsVersion) {
       this(entropy, worker, policyVersion, weightsVersion, false);
     }
   }
 
   /** Whether the user has given the result, so that the search's program has not run for it. */
-  @JsonIgnore
   public boolean isGiven() {
     return origin.worker().equals(Origin.GIVEN);
   }

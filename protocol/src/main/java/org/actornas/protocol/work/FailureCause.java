@@ -12,12 +12,9 @@ public sealed interface FailureCause {
   /** The program worked, but an objective or constraint is infinite or NaN for these choices. */
   record Invalid() implements FailureCause {}
 
-  /** The program ended normally, but gave no number that can be used. No file stores this cause. */
+  /** The program ended normally, but gave no number that can be used. */
   record NoResult() implements FailureCause {}
 
-  /**
-   * The trial shows that the search would give a wrong result, so the search ends. No file stores
-   * this cause.
-   */
+  /** The trial shows that the search would give a wrong result, so the search ends. */
   record Rejected() implements FailureCause {}
 }

@@ -1,8 +1,5 @@
 package org.actornas.protocol.work;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /** The result of a finished lease. */
@@ -37,7 +34,6 @@ public sealed interface Outcome {
    * @param untrained the minibatches that a {@link Work.TrainModel} has left, because it was asked
    *     to end early
    */
-  @JsonIgnoreProperties("untrained")
   record Evaluated(
       List<Report> reports,
       long tokens,
@@ -50,13 +46,9 @@ public sealed interface Outcome {
       gradients = List.copyOf(gradients);
     }
 
-    /** The result of a whole work. A checkpoint stores only such results, with these keys. */
-    @JsonCreator
+    /** The result of a whole work. */
     public Evaluated(
-        @JsonProperty("reports") List<Report> reports,
-        @JsonProperty("tokens") long tokens,
-        @JsonProperty("weightsVersion") long weightsVersion,
-        @JsonProperty("gradients") List<Double> gradients) {
+        List<Report> reports, long tokens, long weightsVersion, List<Double> gradients) {
       this(reports, tokens, weightsVersion, gradients, 0);
     }
 

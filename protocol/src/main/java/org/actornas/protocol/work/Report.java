@@ -4,10 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The result of evaluating an architecture, by a user's program or with shared weights.
@@ -26,11 +21,10 @@ import java.util.stream.Stream;
  * @param stopped whether the program was stopped early, because other architectures had better
  *     rewards
  * @param promotions the number of {@linkplain Rungs rungs} that the program has passed
- * @param course only the history stores it, and no checkpoint
- * @param cause empty unless the failure has one of these causes. Only the history stores it
+ * @param course empty unless a program or a Java method has given the report
+ * @param cause empty unless the failure has one of these causes
  * @param facts empty unless it is about a finalist of a supernet
  */
-@JsonIgnoreProperties({"course", "cause", "facts"})
 public record Report(
     double reward,
     List<NamedNumber> numbers,
@@ -63,22 +57,6 @@ public record Report(
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
-  }
-
-  @JsonCreator
-  static Report ofStored(
-      @JsonProperty("reward") double reward,
-      @JsonProperty("numbers") List<NamedNumber> numbers,
-      @JsonProperty("failure") String failure,
-      @JsonProperty("stopped") boolean stopped,
-      @JsonProperty("promotions") int promotions) {
-    return new Report(reward, numbers, failure, stopped, promotions).withFactsApart();
-  }
-
-  @JsonProperty("numbers")
-  List<NamedNumber> storedNumbers() {
-    return Stream.concat(numbers.stream(), facts.stream().flatMap(own -> own.asNumbers().stream()))
-        .toList();
   }
 
   /** Returns a copy of this report in which the numbers that are facts have become its facts. */
@@ -141,7 +119,6 @@ public record Report(
   }
 
   /** Whether the failure is the program's verdict on the choices. */
-  @JsonIgnore
   public boolean isInvalid() {
     return cause.orElse(null) instanceof FailureCause.Invalid;
   }
@@ -171,7 +148,6 @@ public record Report(
   }
 
   /** Whether another attempt or another node may succeed. */
-  @JsonIgnore
   public boolean isWorthRepeating() {
     return hasMalfunctioned() && !lacksResult() && !endsSearch();
   }
@@ -227,13 +203,11 @@ public record Report(
   }
 
   /** Whether the program ran to its end and gave a reward. */
-  @JsonIgnore
   public boolean isComplete() {
     return !hasFailed() && !stopped;
   }
 
   /** Whether the program was stopped early with a finite reward. */
-  @JsonIgnore
   public boolean isPartial() {
     return !hasFailed() && stopped;
   }

@@ -13,12 +13,12 @@ import java.util.List;
 public record TrainingFacts(long kept, boolean overfits, double slowness, boolean hasLearned) {
   static final TrainingFacts UNKNOWN = new TrainingFacts(-1, false, 1, true);
 
-  // A program's answer and a checkpoint have these facts as numbers.
+  // A program's answer has these facts as numbers.
   private static final String KEPT = "nas.kept_minibatches";
   private static final String OVERFITS = "nas.overfits";
   private static final String SLOWNESS = "nas.slowness";
   private static final String LEARNED = "nas.learned";
-  static final List<String> NAMES = List.of(KEPT, OVERFITS, SLOWNESS, LEARNED, "nas.noise");
+  static final List<String> NAMES = List.of(KEPT, OVERFITS, SLOWNESS, LEARNED);
 
   static TrainingFacts among(Report report) {
     return new TrainingFacts(
@@ -26,14 +26,6 @@ public record TrainingFacts(long kept, boolean overfits, double slowness, boolea
         report.number(OVERFITS) == 1,
         report.number(SLOWNESS) > 0 ? report.number(SLOWNESS) : 1,
         report.number(LEARNED) != 0);
-  }
-
-  List<Report.NamedNumber> asNumbers() {
-    return List.of(
-        new Report.NamedNumber(KEPT, (double) kept),
-        new Report.NamedNumber(OVERFITS, overfits ? 1 : 0),
-        new Report.NamedNumber(SLOWNESS, slowness),
-        new Report.NamedNumber(LEARNED, hasLearned ? 1 : 0));
   }
 
   public TrainingFacts keeping(long minibatches, boolean isOverfitted) {

@@ -31,21 +31,19 @@ public final class FittedValues {
 
   /** Chooses the dropout and the weight decay. */
   public void regularize(TextRules rules, int parameters) {
-    if (request.open().hasDropout()) {
-      Dropouts rates = Dropouts.around(rules.dropout(parameters));
-      Map.of(
-              "embedding",
-              rates.embedding(),
-              "input",
-              rates.input(),
-              "state",
-              rates.state(),
-              "output",
-              rates.output())
-          .forEach(
-              (place, rate) ->
-                  put(OpenKeys.TRAINING + "dropout." + place, Double.valueOf(rate.toString())));
-    }
+    Dropouts rates = Dropouts.around(rules.dropout(parameters));
+    Map.of(
+            "embedding",
+            rates.embedding(),
+            "input",
+            rates.input(),
+            "state",
+            rates.state(),
+            "output",
+            rates.output())
+        .forEach(
+            (place, rate) ->
+                put(OpenKeys.TRAINING + "dropout." + place, Double.valueOf(rate.toString())));
     put(OpenKeys.DECAY, rules.weightDecay(parameters));
   }
 

@@ -11,10 +11,5 @@ public enum RecipeName implements Labelled {
   /** The model has a bound, and the controller decides its parts. */
   PARTS,
   /** The controller decides the additions to one LSTM, which keeps the shared weights. */
-  ONE_STAGE;
-
-  /** A model with fixed sizes may have parts too. */
-  public static RecipeName of(boolean hasBound, boolean hasParts) {
-    return !hasBound ? FIXED : hasParts ? PARTS : BOUNDED;
-  }
+  ONE_STAGE
 }

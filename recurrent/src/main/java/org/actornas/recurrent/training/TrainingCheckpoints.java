@@ -128,7 +128,7 @@ public final class TrainingCheckpoints {
         .restore(
             parts -> {
               State state = parts.json(STATE, JSON, State.class);
-              state.identity().requireSame(identity);
+              state.identity().requireSame(identity.limitedTo(state.identity()));
               String set =
                   Stream.of(AVERAGES, BEST)
                       .filter(state.shapes()::containsKey)
@@ -151,8 +151,9 @@ public final class TrainingCheckpoints {
       if (state.isPresent()) {
         Identity saved = state.get().identity();
         saved.requireSame(
-            new Identity(saved.corpus(), identity.settings(), identity.implied())
-                .ignoring(Set.of(CELL)));
+            new Identity(saved.corpus(), identity.settings())
+                .ignoring(Set.of(CELL))
+                .limitedTo(saved));
       }
       return state.map(State::progress);
     } catch (IOException e) {
@@ -169,7 +170,7 @@ public final class TrainingCheckpoints {
 
   private Checkpoint read(SavedParts parts) throws IOException {
     State state = parts.json(STATE, JSON, State.class);
-    state.identity().requireSame(identity);
+    state.identity().requireSame(identity.limitedTo(state.identity()));
     WeightSet weights = weights(parts, state, WEIGHTS);
     if (weights == null) {
       throw new DamagedFileException(parts.manifest(), "it has no weights");

@@ -1,8 +1,5 @@
 package org.actornas.runs.plan;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,14 +15,12 @@ import java.util.stream.Stream;
  * @param finalists the most candidates of a bracket in the first round
  * @param rounds with a budget of time, only those that have begun
  * @param lease the most minibatches in one lease
- * @param yardsticks the number of standard models, of which the rounds also leave one. A checkpoint
- *     shows this by its finalists
+ * @param yardsticks the number of standard models, of which the rounds also leave one
  * @param plannedAt the seconds that a search with a budget of time had spent when it planned the
  *     latest round
  * @param brackets the number of finalists at each place of a front. Each bracket has a winner of
- *     its own, and all have the same rounds. A checkpoint shows this by its finalists
+ *     its own, and all have the same rounds
  */
-@JsonIgnoreProperties({"yardsticks", "brackets"})
 public record FinalsPlan(
     int finalists,
     List<Stretch> rounds,
@@ -61,24 +56,6 @@ public record FinalsPlan(
         lease,
         1,
         0);
-  }
-
-  /** Reads a checkpoint's plan. Format 12 has {@code first} and {@code total} instead of rounds. */
-  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  static FinalsPlan read(JsonNode saved) {
-    int finalists = saved.required("finalists").asInt();
-    int lease = saved.required("lease").asInt();
-    if (!saved.has("rounds")) {
-      return new FinalsPlan(
-          finalists, saved.required("first").asLong(), saved.required("total").asLong(), lease);
-    }
-    List<Stretch> rounds =
-        saved
-            .get("rounds")
-            .valueStream()
-            .map(one -> new Stretch(one.required("goal").asLong(), one.required("total").asLong()))
-            .toList();
-    return new FinalsPlan(finalists, rounds, lease, 1, saved.required("plannedAt").asDouble());
   }
 
   /**

@@ -16,7 +16,7 @@ import org.actornas.runs.plan.StrategyName;
 public final class BaseKeys {
 
   public static final String FOLDER_KEY = "nas.run.base";
-  private static final String MODEL_KEY = "nas.run.base-architecture";
+  private static final String MODEL_KEY = "nas.facts.base-architecture";
 
   private static final Key<Path> PATH = Key.file("run.base");
 
@@ -25,7 +25,7 @@ public final class BaseKeys {
 
   private static final Key<Optional<RecurrentCell>> MODEL =
       new Key<>(
-          "run.base-architecture",
+          "facts.base-architecture",
           "a model, such as \"lstm + copying 400\"",
           List.of(),
           (config, key) ->
@@ -46,8 +46,7 @@ public final class BaseKeys {
           "evaluation.repeats",
           "finals.rounds",
           "finals.minibatches",
-          "run.code",
-          "run.recipe-note",
+          "facts.code",
           "run.strategy-class",
           "workers.count",
           "tensorflow.intra-op-threads",

@@ -118,7 +118,7 @@ final class BudgetKeys {
     }
     if (!config.boundDecision().isEmpty() && config.boundTurns().isEmpty()) {
       keys.reject(
-          "supernet.bound-decision",
+          "facts.bound-decision",
           "expected the name of a decision whose choices include each of nas.finals.bounds");
     }
     int rounds = config.finals().rounds().size();

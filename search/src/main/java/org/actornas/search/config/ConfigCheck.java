@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +19,6 @@ import org.actornas.protocol.log.Diagnostic;
  * @param origin says which limits apply
  */
 record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) {
-  /** A group of keys that is accepted and ignored, so that existing files keep working. */
-  private static final String JOURNAL = "nas.cluster.journal";
 
   static final String COMMAND = "nas.evaluation.command";
   static final String DECISIONS = "nas.search-space.decisions";
@@ -67,9 +66,7 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
         NamedRecipe.withoutUnusedKeys(
             new ResolvedConfig(settings, typed(values), notes), layers, isNew, problems);
     messages.requireNoMistake();
-    return RecipeNote.of(layers, merged, settings)
-        .map(note -> resolved.with(RecipeNote.KEY, note))
-        .orElse(resolved);
+    return resolved;
   }
 
   static String placeOfDecisions(Config values) {
@@ -77,9 +74,8 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
   }
 
   private Config merged() throws InvalidConfigException {
-    Config merged;
     try {
-      merged = WorkerCount.resolve(layers.merged(), Reference.completing(layers.resolving));
+      return WorkerCount.resolve(layers.merged(), Reference.completing(layers.resolving));
     } catch (ConfigException e) {
       messages.report("", e);
       throw messages.failure();
@@ -87,29 +83,32 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
       messages.report("the configuration", "its substitutions are nested too deeply");
       throw messages.failure();
     }
-    if (merged.hasPath(JOURNAL)) {
-      messages.note(
-          Diagnostic.note(
-              "key-ignored",
-              "%s has no effect, because each search is saved in the folder of its run"
-                  .formatted(JOURNAL)));
-      return merged.withoutPath(JOURNAL);
-    }
-    return merged;
   }
 
   private Config withProgramDefaults(Config merged) {
-    Config values =
-        origin == Origin.USER ? merged : AutoRecipe.reconciled(merged, layers.commandLine());
-    if (origin != Origin.USER || AddedKeys.areAllThatIsMissing(layers.file)) {
-      values = OneStageKeys.reconciled(values, layers.commandLine());
-    }
+    Config values = origin != Origin.USER || layers.repeatsRun ? withinNewBound(merged) : merged;
     return new ProgramDefaults(
             layers.commandLine(),
             layers.file.withFallback(layers.preset),
             layers.stored,
             layers.forCluster)
         .over(values);
+  }
+
+  /** Lets a bound on the command line replace the widths and the lookup that a run has recorded. */
+  private Config withinNewBound(Config merged) {
+    Config typed = layers.commandLine();
+    if (!ProgramDefaults.sets(typed, "nas." + TrainingKeys.PARAMETERS.path())) {
+      return merged;
+    }
+    Config result = merged;
+    for (Map.Entry<String, ConfigValue> key :
+        OneStageKeys.withinBound(new SettingsReader(merged, new ArrayList<>())).entrySet()) {
+      if (!ProgramDefaults.sets(typed, key.getKey())) {
+        result = result.withValue(key.getKey(), key.getValue());
+      }
+    }
+    return result;
   }
 
   private boolean changesDecisions(Config merged) {

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.Optional;
-import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.text.corpus.Reading;
 
 /**
@@ -13,7 +13,7 @@ import org.actornas.text.corpus.Reading;
  */
 final class ConfigLayers {
   private static final String TOKENS = "nas." + SearchKeys.TOKENS.path();
-  private static final String PARTS = "nas." + SearchKeys.PARTS.path();
+  private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
 
   private static final String TEXT = "nas.corpus.path";
 
@@ -25,7 +25,7 @@ final class ConfigLayers {
   Config assignments = ConfigFactory.empty();
   Config options = ConfigFactory.empty();
   ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
-  Purpose purpose = Purpose.SEARCH;
+  boolean isStudy;
   boolean isDemo;
 
   /** Whether the search is submitted to a cluster. */
@@ -33,15 +33,14 @@ final class ConfigLayers {
 
   boolean readsWords;
 
+  /** Whether nothing is trained, so that the recipe does not matter. */
+  boolean readsOnlyText;
+
   /** Whether the file is the whole config.conf of a run. */
   boolean repeatsRun;
 
-  /** What a configuration is for. Only a single search has finals. */
-  enum Purpose {
-    SEARCH,
-    STUDY,
-    TRAINING
-  }
+  /** Whether the migration has changed that file, so that its unused keys are not the user's. */
+  boolean wasLifted;
 
   Config commandLine() {
     return options.withFallback(assignments);
@@ -50,17 +49,16 @@ final class ConfigLayers {
   /** Returns all sources over their defaults. Substitutions are not resolved. */
   Config merged() {
     Config given = given();
-    return given.withFallback(ProgramDefaults.below(forPurpose(given), resolving));
+    return given.withFallback(ProgramDefaults.below(given, resolving));
   }
 
-  /** Returns the sources, with the way of reading that they imply. */
-  Config given() {
-    Config given = over(preset);
-    boolean namesRecipe =
-        ProgramDefaults.sets(given, "nas." + NamedRecipe.KEY.path())
-            && NamedRecipe.isIn(Reference.reader(given, resolving));
-    if (namesRecipe) {
-      given = over(preset.withoutPath(PARTS));
+  /** Returns the sources, with the recipe and the way of reading that they imply. */
+  private Config given() {
+    Config given = commandLine().withFallback(file).withFallback(preset).withFallback(stored);
+    if (isStudy || !sharesCells(given)) {
+      given =
+          given.withFallback(
+              WrittenValue.plain(RecipeName.FIXED.label(), "reference.conf").atPath(RECIPE));
     }
     if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
       given = given.withValue(TOKENS, WrittenValue.plain(Reading.Tokens.WORDS.label(), "--data"));
@@ -68,30 +66,28 @@ final class ConfigLayers {
     if (lendsLookupToOtherText()) {
       given = given.withValue(OneStageKeys.LOOKUP, WrittenValue.plain(false, "reference.conf"));
     }
-    if (!isDemo) {
-      return given;
-    }
-    Config reading = ProgramDefaults.ofDemo(given, resolving);
-    // A warm start needs the search space of the earlier run, and other defaults follow from that.
-    Optional<Config> earlier = warmStart(given);
-    Config demo =
-        given
-            .withFallback(reading)
-            .withFallback(
-                earlier
-                    .filter(any -> !namesRecipe)
-                    .orElse(ConfigFactory.empty())
-                    .withOnlyPath(PARTS));
-    return reading.isEmpty()
-        ? demo
-        : demo.withFallback(OneStageKeys.ofDemo(demo, Reference.reader(demo, resolving), earlier));
+    return isDemo && sharesCells(given) && !ProgramDefaults.sets(given, "nas.corpus")
+        ? ofDemo(given)
+        : given;
   }
 
-  /** Returns sources as they count for the choice of defaults. */
-  Config forPurpose(Config given) {
-    return purpose == Purpose.SEARCH
-        ? given
-        : given.withValue("nas.finals.budget", WrittenValue.plain(0, "a study"));
+  /** The demo reads the glosses as raw text. */
+  private Config ofDemo(Config given) {
+    Config demo =
+        given.withValue(
+            TOKENS, WrittenValue.plain(Reading.Tokens.SUBWORDS.label(), "reference.conf"));
+    SettingsReader keys = Reference.reader(demo, resolving);
+    return NamedRecipe.KEY.read(keys).equals(Optional.of(OneStageKeys.NAME))
+        ? demo.withFallback(OneStageKeys.ofDemo(keys))
+        : demo;
+  }
+
+  /** Whether the search trains the shared weights of a language model, as one-stage must. */
+  private boolean sharesCells(Config given) {
+    return SearchKeys.KIND.read(Reference.reader(given, resolving)).stream()
+        .allMatch(
+            kind ->
+                kind.reads(ProblemKind.Keys.CORPUS) && kind.reads(ProblemKind.Keys.SHARED_WEIGHTS));
   }
 
   /** A run has recorded its lookup for its own text, and another one may be private. */
@@ -105,20 +101,9 @@ final class ConfigLayers {
         && !typed.getAnyRef(TEXT).equals(file.getAnyRef(TEXT));
   }
 
-  private Config over(Config ofPreset) {
-    return commandLine().withFallback(file).withFallback(ofPreset).withFallback(stored);
-  }
-
   private boolean isRaw(Config given) {
     return SearchKeys.TOKENS
         .read(Reference.reader(given, resolving))
         .equals(Optional.of(Reading.Tokens.SUBWORDS));
-  }
-
-  private Optional<Config> warmStart(Config given) {
-    return SearchKeys.WARM_START
-        .read(Reference.reader(given, resolving))
-        .filter(run -> !run.toString().isEmpty())
-        .map(run -> ConfigSources.valuesOf(RunFile.CONFIG.in(run)));
   }
 }

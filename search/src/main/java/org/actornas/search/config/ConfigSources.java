@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Diagnostic;
+import org.actornas.search.migration.StoredConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.Reading;
 import org.actornas.text.file.TextFile;
@@ -28,7 +28,7 @@ import org.actornas.text.file.TextFile;
  * a run that is {@linkplain #continuing continued} comes directly after reference.conf.
  *
  * <p>A stored configuration never depends on today's defaults. It contains every key of its time,
- * and {@link AddedKeys} supplies the later ones.
+ * and {@link StoredConfig} lifts it to today's.
  */
 public final class ConfigSources {
   /** The preset used when {@code --preset} is omitted. */
@@ -42,7 +42,6 @@ public final class ConfigSources {
 
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
-  private static final String REPEATS = "nas.evaluation.repeats";
 
   private final ConfigLayers layers = new ConfigLayers();
   private final ConfigMessages messages = new ConfigMessages();
@@ -87,13 +86,7 @@ public final class ConfigSources {
                   "%s sets no key: it is empty or has only comments".formatted(path)));
         }
         rejectOtherRoots();
-        layers.repeatsRun = AddedKeys.areAllThatIsMissing(layers.file);
-        if (layers.repeatsRun) {
-          layers.file = layers.file.withFallback(AddedKeys.VALUES);
-        }
-        if (layers.file.isResolved()) { // the note of a repeated run explains another command
-          layers.file = layers.file.withoutPath(RecipeNote.KEY);
-        }
+        liftIfOfRun();
       } catch (IOException e) {
         messages.report(option, FailureText.of(e));
       } catch (ConfigException e) {
@@ -105,27 +98,15 @@ public final class ConfigSources {
 
   /**
    * Adds the config.conf of a run or a study. The folder may be untrusted, so the rules of {@link
-   * #text} apply. The keys of Akka, which some stored runs have, are ignored.
+   * #text} apply. The keys of Akka are ignored, because they can name code to execute.
    */
   public ConfigSources run(Path path) {
     fileOrigin = ConfigCheck.Origin.RUN;
     try {
       untrusted(TextFile.read(path), path.toString(), List.of("nas.cluster"));
-      if (layers.file.root().containsKey("akka")) {
-        messages.note(
-            Diagnostic.note(
-                "key-ignored",
-                "the akka keys in %s have no effect, because they can name code to execute"
-                    .formatted(path)));
-      }
-      // A release without this key stored a submitted text cut at commas, but ran it cut at blanks.
-      storesItsCommand = layers.file.hasPath(REPEATS);
+      storesItsCommand = StoredConfig.storesItsCommand(layers.file);
       layers.file =
-          layers
-              .file
-              .withoutPath("akka")
-              .withFallback(AddedKeys.VALUES)
-              .withFallback(WorkerCount.ONE);
+          StoredConfig.lifted(layers.file).withoutPath("akka").withFallback(WorkerCount.ONE);
     } catch (IOException e) {
       messages.report(path.toString(), FailureText.of(e));
     } catch (ConfigException e) {
@@ -156,6 +137,18 @@ public final class ConfigSources {
       layers.file = withoutBeginning(layers.file);
     }
     return this;
+  }
+
+  /** Lifts the file if it has every key of a search, as the config.conf of any release does. */
+  private void liftIfOfRun() {
+    if (layers.file.isResolved()) {
+      Config lifted = StoredConfig.lifted(layers.file);
+      layers.repeatsRun =
+          NodeKeys.without(Reference.VALUES).entrySet().stream()
+              .allMatch(key -> lifted.hasPath(key.getKey()));
+      layers.wasLifted = layers.repeatsRun && !lifted.equals(layers.file);
+      layers.file = layers.repeatsRun ? lifted : layers.file;
+    }
   }
 
   private static Config withoutBeginning(Config file) {
@@ -206,25 +199,10 @@ public final class ConfigSources {
     return this;
   }
 
-  /** Returns the values that a continued run gives; none if its config.conf cannot be read. */
-  static Config valuesOf(Path path) {
-    return new ConfigSources().continuing(path).layers.stored;
-  }
-
-  /**
-   * Takes from a run's config.conf what its first file did not say: whether it has a bound or one
-   * stage, and if so, all that was chosen for it. Takes nothing if that file cannot be read.
-   */
+  /** Takes from a run's config.conf what its first file did not say, such as the fitted sizes. */
   public ConfigSources withModelOf(Path path) {
-    Config run = valuesOf(path);
-    if (TrainingKeys.PARAMETERS
-                .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
-                .orElse(0)
-            > 0
-        || OneStageKeys.isIn(run)) {
-      layers.stored = run;
-    }
-    return forTraining();
+    layers.stored = new ConfigSources().continuing(path).layers.stored;
+    return this;
   }
 
   /**
@@ -250,6 +228,7 @@ public final class ConfigSources {
    */
   public ConfigSources text(String hocon, String origin) {
     untrusted(hocon, origin, List.of("akka", "nas.cluster"));
+    liftIfOfRun();
     return this;
   }
 
@@ -335,14 +314,9 @@ public final class ConfigSources {
     return this;
   }
 
-  /**
-   * Reads a raw text with the main recipe. A later assignment or option may name another recipe.
-   */
+  /** Reads the raw text that an argument names, as {@code --text} does. */
   public ConfigSources textArgument(String path) {
     String origin = "the argument " + path;
-    layers.assignments =
-        layers.assignments.withValue(
-            "nas." + NamedRecipe.KEY.path(), WrittenValue.plain(OneStageKeys.NAME.label(), origin));
     return option(origin, "corpus.path", path)
         .option(origin, "corpus.tokens", Reading.Tokens.SUBWORDS.label());
   }
@@ -366,7 +340,7 @@ public final class ConfigSources {
   /** Adds a whole configuration, as {@link #file} would add its config.conf. */
   public ConfigSources repeating(ResolvedConfig config) {
     text(config.runText(), "the study's config.conf");
-    layers.file = layers.file.withoutPath(RecipeNote.KEY).withFallback(config.akka());
+    layers.file = layers.file.withFallback(config.akka());
     return this;
   }
 
@@ -430,15 +404,15 @@ public final class ConfigSources {
     layers.readsWords = true;
   }
 
-  /** Chooses the defaults of a study, whose searches have no finals. */
+  /** Makes fixed the default recipe, because the searches of a study have no finals. */
   public ConfigSources forStudy() {
-    layers.purpose = ConfigLayers.Purpose.STUDY;
+    layers.isStudy = true;
     return this;
   }
 
-  /** Chooses the defaults of a training run. */
-  public ConfigSources forTraining() {
-    layers.purpose = ConfigLayers.Purpose.TRAINING;
+  /** Reads only the text, so that the keys of any recipe may be set. */
+  public ConfigSources forText() {
+    layers.readsOnlyText = true;
     return this;
   }
 

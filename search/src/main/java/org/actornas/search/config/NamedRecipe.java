@@ -3,10 +3,8 @@ package org.actornas.search.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
@@ -19,25 +17,9 @@ final class NamedRecipe {
   private static final Config PARTS = resource(PARTS_FILE).withFallback(BOUNDED);
   private static final Config ONE_STAGE = resource(OneStageKeys.FILE).withFallback(PARTS);
 
-  /** Empty if {@link AutoRecipe} chooses. */
-  static final Key<Optional<RecipeName>> KEY =
-      Key.choice(
-          "run.recipe",
-          Stream.concat(
-                  Stream.of(RecipeName.values()).map(Optional::of),
-                  Stream.of(Optional.<RecipeName>empty()))
-              .toList(),
-          name -> name.map(RecipeName::label).orElse(Key.AUTO));
+  static final Key<RecipeName> KEY = Key.choice("run.recipe", RecipeName.class);
 
   private NamedRecipe() {}
-
-  static Optional<RecipeName> in(SettingsReader reader) {
-    return KEY.read(reader).flatMap(name -> name);
-  }
-
-  static boolean isIn(SettingsReader reader) {
-    return in(reader).isPresent();
-  }
 
   /** Returns the defaults that override reference.conf. */
   static Config defaults(RecipeName name) {
@@ -58,9 +40,9 @@ final class NamedRecipe {
     keys.compare(
         KEY.path(),
         SearchKeys.KIND.path(),
-        (Optional<RecipeName> name, ProblemKind kind) ->
-            name.isEmpty() || kind.reads(ProblemKind.Keys.CORPUS),
-        "expected auto with nas.evaluation.kind = %s: only the language model has recipes");
+        (RecipeName name, ProblemKind kind) ->
+            name == RecipeName.FIXED || kind.reads(ProblemKind.Keys.CORPUS),
+        "does not fit nas.evaluation.kind = %s: only the language model has recipes");
     String bound = TrainingKeys.PARAMETERS.path();
     String parts = SearchKeys.PARTS.path();
     rule(
@@ -68,7 +50,7 @@ final class NamedRecipe {
         RecipeName.FIXED,
         bound,
         (Integer most) -> most == 0,
-        "has no bound. Give --parameters 0, or --recipe bounded or parts. An existing run takes a bound with --recipe auto");
+        "has no bound. Give --parameters 0, or --recipe bounded or parts");
     for (RecipeName name : List.of(RecipeName.BOUNDED, RecipeName.PARTS)) {
       rule(
           keys,
@@ -101,6 +83,12 @@ final class NamedRecipe {
       rule(keys, name, "objectives", (List<?> all) -> all.size() <= 1, noTime);
       rule(keys, name, "constraints", (List<?> all) -> all.isEmpty(), noTime);
     }
+  }
+
+  /** Rejects the choices of the finals that would have no effect. */
+  private static void checkChoices(SettingsReader keys) {
+    var _ = KEY.read(keys);
+    var _ = TrainingKeys.CHOICES.read(keys);
     rule(
         keys,
         RecipeName.PARTS,
@@ -120,30 +108,35 @@ final class NamedRecipe {
     keys.compare(
         key,
         KEY.path(),
-        (T value, Optional<RecipeName> named) ->
-            !named.equals(Optional.of(name)) || fits.test(value),
+        (T value, RecipeName named) -> named != name || fits.test(value),
         "the recipe %s " + reason);
   }
 
   /**
-   * Rejects the unused keys that the user has changed, if the recipe is named. Those of a preset,
-   * and those of a file whose cause the command line overrides, get their defaults instead. So the
-   * config.conf of a new run passes this check again.
+   * Rejects the unused keys that the user has changed. Those of a preset, and those of a file whose
+   * cause the command line overrides, get their defaults instead. So the config.conf of a new run
+   * passes this check again.
    *
    * @param isNew whether the layers describe a new run
    */
   static ResolvedConfig withoutUnusedKeys(
       ResolvedConfig config, ConfigLayers layers, boolean isNew, List<ConfigProblem> problems) {
     SearchConfig settings = config.settings();
-    if (!settings.recipeChoice().isNamed()) {
+    boolean repeatsRecipe =
+        layers.wasLifted && !ProgramDefaults.sets(layers.commandLine(), "nas." + KEY.path());
+    boolean isChosenNow = isNew && !repeatsRecipe;
+    if (settings.text().isEmpty() || layers.readsOnlyText) {
       return config;
+    }
+    if (isChosenNow) {
+      checkChoices(new SettingsReader(config.merged(), problems));
     }
     RecipeName name = settings.recipe().name();
     Config defaults = defaults(name).withFallback(Reference.VALUES).resolve();
     ResolvedConfig result = config;
     for (UnusedKeys unused : UnusedKeys.of(settings)) {
       boolean fileCounts =
-          isNew
+          isChosenNow
               && (unused.isOfRecipe()
                   || !ProgramDefaults.sets(layers.commandLine(), "nas." + unused.cause()));
       for (String key : new TreeSet<>(settings.values().keySet())) {
@@ -163,7 +156,7 @@ final class NamedRecipe {
                           name.label(),
                           unused.isOfRecipe() ? "" : " " + unused.condition(),
                           unused.remedy())));
-        } else if (isNew && !isFitted) {
+        } else if (isChosenNow && !isFitted) {
           result = result.with(key, defaults.getAnyRef(key));
         }
       }

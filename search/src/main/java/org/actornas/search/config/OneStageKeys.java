@@ -2,21 +2,15 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.model.LstmSize;
 
-/**
- * The keys that only the recipe one-stage has or lacks, and the demo commands that get this recipe.
- */
+/** The keys that only the recipe one-stage has or lacks. */
 final class OneStageKeys {
   static final String FILE = "one-stage-defaults.conf";
   static final RecipeName NAME = RecipeName.ONE_STAGE;
@@ -26,7 +20,7 @@ final class OneStageKeys {
   static final List<UnusedKeys> UNUSED =
       List.of(
           unused(
-              "The shared model is the trained one, so use the keys of from-scratch, such as from-scratch.hidden-size",
+              "The shared model is the trained one, so use the keys of from-scratch, such as from-scratch.hidden-size. --recipe fixed, bounded and parts have this key",
               "model",
               "regularization",
               "search.learning-rate"),
@@ -36,31 +30,17 @@ final class OneStageKeys {
               "finals.halving-share",
               "finals.choose"),
           unused(
-              "Remove it, because the residual cell has the paper's highway nodes and averages its leaves",
+              "Remove it, because the residual cell has the paper's highway nodes and averages its leaves. --recipe fixed and bounded have this key",
               "search-space.node",
               "search-space.output",
               "from-scratch.memory"));
 
-  /** The further keys with which a demo command has a meaning that this recipe would change. */
-  private static final List<String> OF_OTHER_DEMOS =
-      List.of(
-          "start-with",
-          "from-scratch.optimizer",
-          "evaluation.compare-from-step",
-          "policy.architectures-per-step",
-          "finals.rounds");
-
   private static final Set<LstmSize> YARDSTICKS = Set.of(LstmSize.NONE, LstmSize.SAME_TIME);
 
-  private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
   private static final String YARDSTICK = "nas." + SearchKeys.LSTM.path();
   static final String LOOKUP = "nas." + SearchKeys.LOOKUP.path();
 
   private OneStageKeys() {}
-
-  static boolean isName(Optional<RecipeName> named) {
-    return named.equals(Optional.of(NAME));
-  }
 
   private static UnusedKeys unused(String remedy, String... groups) {
     return new UnusedKeys(List.of(groups), NamedRecipe.KEY.path(), NAME.label(), remedy);
@@ -70,7 +50,7 @@ final class OneStageKeys {
    * Returns the defaults that a bound changes. A model that contained its text would not be small.
    */
   static Config withinBound(SettingsReader given) {
-    return isName(NamedRecipe.in(given)) && isBounded(given)
+    return isBounded(given)
         ? ConfigFactory.parseMap(
             Map.of(
                 LOOKUP,
@@ -83,81 +63,29 @@ final class OneStageKeys {
         : ConfigFactory.empty();
   }
 
-  private static boolean isBounded(SettingsReader given) {
+  static boolean isBounded(SettingsReader given) {
     return TrainingKeys.PARAMETERS.read(given).orElse(0) > 0;
   }
 
-  /** Whether a stored run has this recipe. */
-  static boolean isIn(Config run) {
-    return run.hasPath(RECIPE) && run.getString(RECIPE).equals(NAME.label());
-  }
-
   /**
-   * Lets a bound on the command line replace the widths and the lookup in the config.conf of a run.
+   * Returns the demo's yardstick and lookup. Only its text is public, so that a model may hold it.
    */
-  static Config reconciled(Config merged, Config commandLine) {
-    Config result = merged;
-    if (ProgramDefaults.sets(commandLine, "nas." + TrainingKeys.PARAMETERS.path())) {
-      for (Map.Entry<String, ConfigValue> key :
-          withinBound(new SettingsReader(merged, new ArrayList<>())).entrySet()) {
-        result =
-            ProgramDefaults.sets(commandLine, key.getKey())
-                ? result
-                : result.withValue(key.getKey(), key.getValue());
-      }
-    }
-    return result;
-  }
-
-  /**
-   * Returns the demo's recipe, yardstick and lookup; nothing if its command needs another recipe.
-   * Only the demo has a lookup unasked, because its text is public.
-   *
-   * @param earlier the configuration of the run of its warm start, if it has one
-   */
-  static Config ofDemo(Config given, SettingsReader reader, Optional<Config> earlier) {
-    boolean applies =
-        ProgramDefaults.sets(given, RECIPE)
-            ? isName(NamedRecipe.in(reader))
-            : suits(given, reader) && earlier.stream().allMatch(OneStageKeys::isIn);
-    return applies
-        ? ConfigFactory.parseMap(
-            Map.of(
-                RECIPE,
-                NAME.label(),
-                YARDSTICK,
-                Labelled.labelOf(LstmSize.SAME_TIME),
-                LOOKUP,
-                !isBounded(reader)),
-            FILE)
-        : ConfigFactory.empty();
-  }
-
-  private static boolean suits(Config given, SettingsReader reader) {
-    Config released =
-        SearchKeys.LSTM.read(reader).filter(YARDSTICKS::contains).isPresent()
-            ? given.withoutPath(YARDSTICK)
-            : given;
-    Config chosen = new AutoRecipe(released, reader).values().withoutPath("nas.model");
-    return chosen.equals(NamedRecipe.defaults(RecipeName.PARTS).withoutPath("nas.model"))
-        && !ProgramDefaults.sets(released, YARDSTICK)
-        && Stream.concat(
-                UNUSED.stream().flatMap(unused -> unused.groups().stream()),
-                OF_OTHER_DEMOS.stream())
-            .noneMatch(key -> ProgramDefaults.sets(given, "nas." + key));
+  static Config ofDemo(SettingsReader given) {
+    return ConfigFactory.parseMap(
+        Map.of(YARDSTICK, Labelled.labelOf(LstmSize.SAME_TIME), LOOKUP, !isBounded(given)), FILE);
   }
 
   static void check(SettingsReader keys) {
-    boolean isOneStage = keys.has(NamedRecipe.KEY.path(), Optional.of(NAME));
+    boolean isOneStage = keys.has(NamedRecipe.KEY.path(), NAME);
     reserve(keys, SearchKeys.LOOKUP, true);
     reserve(keys, SearchKeys.GRADIENTS, true);
     reserve(keys, DEVICE, CostModel.GPU);
     keys.compare(
         SearchKeys.LSTM.path(),
         NamedRecipe.KEY.path(),
-        (LstmSize size, Optional<RecipeName> name) -> YARDSTICKS.contains(size) == isOneStage,
+        (LstmSize size, RecipeName name) -> YARDSTICKS.contains(size) == isOneStage,
         isOneStage
-            ? "expected none or same-time with the recipe %s"
+            ? "expected none or same-time with the recipe %s. --recipe fixed, bounded and parts have the other sizes"
             : "needs --recipe one-stage, but the recipe is %s");
     keys.compare(
         "from-scratch.hidden-size",
@@ -171,7 +99,7 @@ final class OneStageKeys {
     keys.compare(
         key.path(),
         NamedRecipe.KEY.path(),
-        (T value, Optional<RecipeName> name) -> !value.equals(own) || isName(name),
+        (T value, RecipeName name) -> !value.equals(own) || name == NAME,
         "needs --recipe one-stage, but the recipe is %s");
   }
 }

@@ -7,14 +7,13 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.tensorflow.Device;
-import org.actornas.text.corpus.Reading;
 
 /**
  * Sets the defaults that depend on the kind of search and on its budget. They become ordinary
@@ -44,10 +43,10 @@ record ProgramDefaults(Config commandLine, Config files, Config stored, boolean 
   static Config below(Config given, ConfigResolveOptions resolving) {
     SettingsReader reader = Reference.reader(given, resolving);
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.CORPUS)).isPresent()) {
-      return NamedRecipe.in(reader)
-          .map(name -> OneStageKeys.withinBound(reader).withFallback(NamedRecipe.defaults(name)))
-          .orElseGet(() -> new AutoRecipe(given, reader).values())
-          .withFallback(Reference.VALUES);
+      RecipeName name = NamedRecipe.KEY.read(reader).orElse(OneStageKeys.NAME);
+      Config ofBound =
+          name == OneStageKeys.NAME ? OneStageKeys.withinBound(reader) : ConfigFactory.empty();
+      return ofBound.withFallback(NamedRecipe.defaults(name)).withFallback(Reference.VALUES);
     }
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isEmpty()) {
       return Reference.VALUES;
@@ -69,18 +68,6 @@ record ProgramDefaults(Config commandLine, Config files, Config stored, boolean 
         : supernet;
   }
 
-  /**
-   * Returns the demo's way of reading, if the sources leave the text of a search for cells to it.
-   */
-  static Config ofDemo(Config given, ConfigResolveOptions resolving) {
-    Optional<ProblemKind> kind = SearchKeys.KIND.read(Reference.reader(given, resolving));
-    return sets(given, "nas.corpus")
-            || kind.filter(one -> one.toString().equals("shared")).isEmpty()
-        ? ConfigFactory.empty()
-        : ConfigFactory.parseMap(
-            Map.of("nas.corpus.tokens", Reading.Tokens.SUBWORDS.label()), "reference.conf");
-  }
-
   /** Changes the resolved configuration of all sources. Its mistakes are reported later. */
   Config over(Config merged) {
     SettingsReader reader = new SettingsReader(merged, new ArrayList<>());
@@ -92,7 +79,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored, boolean 
       boolean chargesTime =
           budget.has(Budget.Part.TIME)
               && SearchKeys.PARTS.read(reader).orElse(false)
-              && !OneStageKeys.isName(NamedRecipe.in(reader))
+              && !NamedRecipe.KEY.read(reader).equals(Optional.of(OneStageKeys.NAME))
               && !isGiven(TIME_WEIGHT)
               && !sets(stored, TIME_WEIGHT);
       Config config =

@@ -38,6 +38,7 @@ import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.MatrixUnits;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Reading;
 import org.actornas.worker.engine.Problem;
 import org.slf4j.event.Level;
 
@@ -59,7 +60,6 @@ public record SearchConfig(
     PolicySettings policy,
     Evaluation evaluation,
     Recipe recipe,
-    RecipeChoice recipeChoice,
     FinalsPlan.Limits finals,
     Study study,
     Workers workers,
@@ -123,8 +123,7 @@ public record SearchConfig(
           "nas.evaluation.keep-files",
           "nas.evaluation.snapshot",
           "nas.evaluation.data",
-          "nas.evaluation.working-directory",
-          "nas.evaluation.link-paths");
+          "nas.evaluation.working-directory");
 
   /** The keys that a tuning search may change as long as no trial has a result. */
   public static final Set<String> CORRECTABLE =
@@ -180,7 +179,7 @@ public record SearchConfig(
     return StartWith.points(this);
   }
 
-  /** Empty without {@code supernet.bound-decision}, and if that key is wrong. */
+  /** Empty without {@code facts.bound-decision}, and if that key is wrong. */
   public Optional<BoundTurns> boundTurns() {
     return BoundTurns.of(writtenSpace, boundDecision, finals.front().bounds());
   }
@@ -346,14 +345,6 @@ public record SearchConfig(
   public record ValidationStreams(int batch, int split) {}
 
   /**
-   * How the recipe was chosen.
-   *
-   * @param isNamed whether {@code run.recipe} names it
-   * @param note which key has changed the defaults of others, and how; may be empty
-   */
-  public record RecipeChoice(boolean isNamed, String note) {}
-
-  /**
    * A study's searches, and its settings for training from scratch and for permutation tests.
    *
    * @param vary entries such as {@code policy.temperature=1,5}
@@ -433,7 +424,6 @@ public record SearchConfig(
       Momentum momentum,
       float stalenessExponent,
       boolean compression,
-      boolean ownOptimizers,
       boolean averagesGradients,
       int averagingSteps) {}
 
@@ -599,13 +589,12 @@ public record SearchConfig(
     Map<String, String> ofRecipe = settings(recipe.fixedKeys());
     ofRecipe.keySet().removeAll(TRAINING_LIMITS);
     settings.putAll(ofRecipe);
-    Map<String, String> implied = AddedKeys.texts();
+
     if (evaluation.kind().reads(Keys.RETRAINING)) {
       settings(List.of("nas.from-scratch", "nas.finals.yardstick", "nas.finals.choose"))
           .forEach((key, value) -> settings.put(FinalStage.SETTING + key, value));
-      Map.copyOf(implied).forEach((key, value) -> implied.put(FinalStage.SETTING + key, value));
     }
-    return new Identity(corpusHash, settings, implied).ignoring(PROGRAM_CONDITIONS);
+    return new Identity(corpusHash, settings).ignoring(PROGRAM_CONDITIONS);
   }
 
   /**
@@ -614,7 +603,7 @@ public record SearchConfig(
   public Identity trainingOf(String corpusHash) {
     Map<String, String> settings = trainingSettings();
     settings.keySet().removeAll(TRAINING_LIMITS);
-    return new Identity(corpusHash, settings, AddedKeys.texts());
+    return new Identity(corpusHash, settings);
   }
 
   /** The settings that determine a search's results and its length, keyed by name. */
@@ -640,10 +629,14 @@ public record SearchConfig(
                 "nas.corpus.tokens",
                 "nas.corpus.text-field",
                 "nas.corpus.documents",
-                "nas.corpus.formats",
+                "nas.corpus.files",
+                "nas.facts.ignores-tracked-files",
+                "nas.facts.text-rules",
                 "nas.corpus.splits",
                 "nas.corpus.max-scored-tokens"));
-    settings.put("nas.corpus.files", corpus.reading().listing().label()); // a node may read a copy
+    if (corpus.reading().listing() == Reading.Listing.ALL) { // a node may read a copy
+      settings.put("nas.corpus.files", Reading.Listing.ALL.label());
+    }
     return settings;
   }
 

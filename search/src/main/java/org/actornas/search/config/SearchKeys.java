@@ -103,6 +103,16 @@ final class SearchKeys {
               name -> name.isEmpty() || StrategyReference.of(name).isPresent()),
           duration("run.strategy-timeout", Duration.ofSeconds(1)));
 
+  private static final Setting<Reading.Listing> LISTING =
+      record(
+              ListingKeys.class,
+              choice(
+                  "corpus.files",
+                  List.of(Reading.Listing.GIT, Reading.Listing.ALL),
+                  Reading.Listing::label),
+              flag("facts.ignores-tracked-files"))
+          .as(ListingKeys::listing);
+
   private static final Setting<ConfiguredCorpus> CORPUS =
       record(
           ConfiguredCorpus.class,
@@ -116,15 +126,15 @@ final class SearchKeys {
               TOKENS,
               Key.text("corpus.text-field", "the name of a JSON field or a column", any -> true),
               flag("corpus.documents"),
-              choice("corpus.files", Reading.Listing.class),
-              choice("corpus.formats", Reading.Formats.class),
+              LISTING,
+              choice("facts.text-rules", Reading.Formats.class),
               choice("corpus.splits", Reading.Splits.class)),
           whole(
               "corpus.max-scored-tokens",
               "0 for no limit, or at least 1000",
               tokens -> tokens == 0 || tokens >= 1000),
           BaseKeys.FOLDER,
-          Key.text("corpus.seen-lines", "the value that nas train has recorded", SeenLines::areBits)
+          Key.text("facts.seen-lines", "the value that nas train has recorded", SeenLines::areBits)
               .as(SeenLines::new));
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
@@ -334,7 +344,7 @@ final class SearchKeys {
                       file("run.start-directory"),
                       choice(
                           "evaluation.working-directory", ProgramSettings.WorkingDirectory.class),
-                      flag("evaluation.link-paths"))),
+                      constant(true))),
               whole("evaluation.compare-from-step", 0),
               whole("evaluation.repeats", 0, 1000),
               record(
@@ -348,10 +358,6 @@ final class SearchKeys {
                   choice("evaluation.timeout-counts", TrialSettings.TimeoutCounts.class)),
               flag("evaluation.keep-alive")),
           BaseKeys.around(RECIPE),
-          record(
-              SearchConfig.RecipeChoice.class,
-              NamedRecipe.KEY.as(Optional::isPresent),
-              Key.text("run.recipe-note", "a text", any -> true)),
           record(
               FinalsPlan.Limits.class,
               real("finals.budget", Range.NOT_NEGATIVE),
@@ -375,8 +381,8 @@ final class SearchKeys {
                   "study.vary",
                   "a list such as [\"policy.temperature=1,5\"]",
                   entry -> entry.contains("=")),
-              Key.text("study.name", "the name of a study", any -> true),
-              Key.texts("study.varied", "a list of keys", any -> true)),
+              Key.text("facts.study", "the name of a study", any -> true),
+              Key.texts("facts.varied", "a list of keys", any -> true)),
           WORKERS,
           record(
               ControllerSettings.Checkpoints.class,
@@ -387,7 +393,6 @@ final class SearchKeys {
               choice("weights.momentum", SearchConfig.Momentum.class),
               real("weights.staleness-exponent", Range.NOT_NEGATIVE),
               flag("weights.compression"),
-              flag("weights.own-optimizers"),
               GRADIENTS,
               whole("finals.average-every", 0, 100_000)),
           record(
@@ -405,14 +410,14 @@ final class SearchKeys {
           record(
               SearchConfig.Shipping.class,
               flag("evaluation.snapshot"),
-              Key.text("run.code", "a text", any -> true),
-              Key.text("run.text", "a text", any -> true),
+              Key.text("facts.code", "a text", any -> true),
+              Key.text("facts.text", "a text", any -> true),
               Key.texts(
                   "evaluation.data",
                   "a list of files or folders inside the start folder, as relative paths without ..",
                   path -> path.matches("(?s)(?!/|(.*/)?\\.\\.(/|$)|[./]*$)[^\\x00]+")),
               Key.text(
-                  "run.data",
+                  "facts.data",
                   "12 hexadecimal digits, or nothing",
                   hash -> hash.matches("([0-9a-f]{12})?")),
               Key.sizeOrNone("evaluation.max-files"),
@@ -420,7 +425,6 @@ final class SearchKeys {
           choice("search.replacement", Replacement.class),
           record(
               TrainingRules.class,
-              flag("supernet.keep-best"),
               record(
                   TrainingRules.Rate.class,
                   real("supernet.rate-factor", Range.POSITIVE),
@@ -431,17 +435,24 @@ final class SearchKeys {
               whole("supernet.soap-size", 0, 4096),
               real("supernet.team-momentum", Range.BELOW_ONE),
               flag("supernet.extract")),
-          Key.text("supernet.settings", "a text", any -> true),
-          Key.text("supernet.bound-decision", "the name of a decision", any -> true),
-          choice("run.caller", List.of(Caller.values()), Caller::function),
-          Key.text("run.job", "a text", any -> true),
+          Key.text("facts.supernet-settings", "a text", any -> true),
+          Key.text("facts.bound-decision", "the name of a decision", any -> true),
+          choice("facts.caller", List.of(Caller.values()), Caller::function),
+          Key.text("facts.job", "a text", any -> true),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 
+  /** The keys that say which files of a folder are read. */
+  public record ListingKeys(Reading.Listing files, boolean ignoresTracked) {
+    Reading.Listing listing() {
+      return ignoresTracked && files == Reading.Listing.GIT ? Reading.Listing.GITIGNORE : files;
+    }
+  }
+
   /** The keys that say which decisions a search has. */
-  public record LayoutKeys(Optional<RecipeName> named, boolean hasParts, boolean hasLookup) {
+  public record LayoutKeys(RecipeName name, boolean hasParts, boolean hasLookup) {
     Layout layout() {
-      if (OneStageKeys.isName(named)) {
+      if (name == OneStageKeys.NAME) {
         return Layout.ofAdditions(hasLookup);
       }
       return hasParts ? Layout.withParts() : Layout.ofCell();
@@ -453,7 +464,7 @@ final class SearchKeys {
 
   /** The keys from which the recipe is built. */
   public record RecipeKeys(
-      Optional<RecipeName> named,
+      RecipeName name,
       SharedKeys shared,
       TrainingSettings training,
       LstmSize lstm,
@@ -461,10 +472,10 @@ final class SearchKeys {
       float timeWeight,
       CostModel device) {
     Recipe recipe() {
-      return OneStageKeys.isName(named)
+      return name == OneStageKeys.NAME
           ? new OneStageRecipe(shared.model().cells(), training, lstm, timeWeight, device)
           : RetrainingRecipe.of(
-              named, shared.model(), shared.regularization(), training, lstm, choices, timeWeight);
+              name, shared.model(), shared.regularization(), training, lstm, choices, timeWeight);
     }
   }
 

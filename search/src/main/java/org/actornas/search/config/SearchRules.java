@@ -280,7 +280,7 @@ final class SearchRules {
         keys, Keys.SUPERNET, "supernet.uniform-share", (Float one) -> one == 0, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.other-rate", (Float one) -> one == 1, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.extract", (Boolean one) -> !one, onlySupernet);
-    unlessRead(keys, Keys.SUPERNET, "supernet.settings", String::isEmpty, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "facts.supernet-settings", String::isEmpty, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.designs", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.soap-size", (Integer one) -> one == 0, onlySupernet);
     unlessRead(

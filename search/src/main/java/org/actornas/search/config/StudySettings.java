@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class StudySettings {
   /** The keys in which the commands of one study may differ. */
-  private static final String OF_A_COMMAND = "nas\\.(run\\.(?!recipe$)|study\\.).*";
+  private static final String OF_A_COMMAND = "nas\\.(run\\.(?!recipe$)|study\\.|facts\\.).*";
 
   /** A report compares only strategies that have the same search space and the same program. */
   private static final List<String> OF_THE_PROBLEM =
@@ -36,8 +36,18 @@ public final class StudySettings {
   public StudySettings(ResolvedConfig study, Optional<GivenSources> given)
       throws InvalidConfigException {
     this.study = study;
-    this.given = given;
+    this.given = given.filter(StudySettings::areValid);
     this.unvaried = here(first()).merged();
+  }
+
+  /** The sources were valid when they were stored, but the keys may have changed since. */
+  private static boolean areValid(GivenSources given) {
+    try {
+      var _ = here(new ConfigSources().ofStudy(given));
+      return true;
+    } catch (InvalidConfigException e) {
+      return false;
+    }
   }
 
   /** Returns the sources in a form that can be stored, if they alone give a study's settings. */

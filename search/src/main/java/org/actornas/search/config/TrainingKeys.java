@@ -52,12 +52,15 @@ final class TrainingKeys {
               label -> !choices(List.of(label)).isEmpty())
           .as(TrainingKeys::choices);
 
-  /** Only a bound gives 0 a meaning. If a named recipe lacks its bound, that is the mistake. */
+  /** Only a bound gives 0 a meaning. If a recipe lacks its bound, that is the mistake. */
   private static final Setting<Integer> HIDDEN =
       reader -> {
         boolean mayBeZero =
             PARAMETERS.read(reader).orElse(1) > 0
-                || NamedRecipe.in(reader).filter(name -> name != RecipeName.FIXED).isPresent();
+                || NamedRecipe.KEY
+                    .read(reader)
+                    .filter(name -> name != RecipeName.FIXED)
+                    .isPresent();
         return whole("from-scratch.hidden-size", mayBeZero ? 0 : 1, MAX_SIZE).read(reader);
       };
 

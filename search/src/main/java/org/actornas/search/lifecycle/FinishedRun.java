@@ -365,7 +365,6 @@ public final class FinishedRun {
             id,
             summary.result().plan().strategy().label(),
             parts.config().recipeName(),
-            Optional.of(parts.config().recipeChoice().note()).filter(note -> !note.isEmpty()),
             summary.result().plan().seed(),
             code,
             summary.run().complete(),

@@ -88,7 +88,7 @@ public final class FittedDefaults {
     if (config.settings().problem() instanceof RecurrentProblem) {
       config = with(config, config.settings().recipe().defaultsFor(workers));
       RecurrentProblem given = problemOf(config);
-      OpenKeys open = new OpenKeys(config::isDefault, config.settings().recipeChoice().isNamed());
+      OpenKeys open = new OpenKeys(config::isDefault);
       Optional<TextFit> fit = TextFit.of(given, open, workers, nanoTime);
       config = with(config, fit.map(TextFit::values).orElse(Map.of()));
       said =
@@ -108,9 +108,7 @@ public final class FittedDefaults {
    */
   private static ResolvedConfig following(SearchConfig earlier, ResolvedConfig config) {
     Map<String, Object> values = new LinkedHashMap<>();
-    if (!config.settings().recipeChoice().isNamed() || config.isDefault("nas.run.recipe")) {
-      values.put("nas.search-space.nodes", earlier.recipe().cells().nodes());
-    }
+    values.put("nas.search-space.nodes", earlier.recipe().cells().nodes());
     if (!earlier.corpus().reading().isRaw()) {
       values.put(TOKENS, Reading.Tokens.WORDS.label());
     }

@@ -39,7 +39,7 @@ public record RunInputs(List<Hash> arguments, List<Hash> sources, List<Hash> fil
   /** One input. */
   public record Hash(String name, String sha256) {}
 
-  /** The value of {@code run.job}. */
+  /** The value of {@code facts.job}. */
   record Call(Map<String, String> hashes, List<String> files) {
     static Call of(SearchConfig config) {
       Call none = new Call(Map.of(), List.of());

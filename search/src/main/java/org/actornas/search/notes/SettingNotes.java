@@ -70,7 +70,7 @@ public final class SettingNotes {
           new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
           new Group(
               Keys.COMMAND,
-              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.step-pattern evaluation.gpus evaluation.keep-alive",
+              "evaluation.working-directory  evaluation.placeholders evaluation.step-name evaluation.step-pattern evaluation.gpus evaluation.keep-alive",
               ", but only with kind = command"),
           new Group(Keys.SUPERNET, "study.retrain-minibatches", ", but only with kind = supernet"));
 
@@ -240,11 +240,7 @@ public final class SettingNotes {
     if (kind.reads(Keys.RETRAINING)) {
       addFinals();
     }
-    idle(
-        config.hasCommand()
-            && config.evaluation().program().folders().working() == WorkingDirectory.START,
-        "evaluation.link-paths",
-        "with evaluation.working-directory = start");
+
     Path start = config.evaluation().program().folders().start();
     notes.addAll(paths(config, start));
     notes.addAll(TuningNotes.of(config));
@@ -349,16 +345,6 @@ public final class SettingNotes {
           warning(
               "run.strategy",
               "darts-mixture trains only the mixture. So a single cell may have a huge perplexity under the shared weights, and only training from scratch judges it"));
-    }
-    if (strategy.learnsFromGradients()
-        && config.corpus().reading().isRaw()
-        && !config.recipeChoice().isNamed()
-        && resolved.isDefault("nas.search-space.parts")) {
-      notes.add(
-          warning(
-              "search-space.parts",
-              withStrategy
-                  + ", the model gets no parts such as copying, because their choice has no gradient. Another strategy usually finds a much better model for raw text"));
     }
   }
 

@@ -178,7 +178,6 @@ public final class ProblemKinds {
               config.run().seed(),
               config.study().retrainMinibatches(),
               config.search().shared().trialMinibatches(),
-              config.weights().ownOptimizers(),
               config.supernet(),
               config.supernetSettings(),
               config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),

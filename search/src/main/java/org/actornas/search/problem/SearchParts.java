@@ -145,10 +145,7 @@ public final class SearchParts {
         workers,
         config.recipeName(),
         config.run().ownStrategy().map(StrategyReference::name));
-    if (!config.recipeChoice().note().isEmpty()) {
-      LogEvent.DEFAULTS_CHANGED.log(
-          LoggerFactory.getLogger(SearchParts.class), config.recipeChoice().note());
-    }
+
     if (config.hasCommand() && runsTrials()) {
       LogEvent.TRIALS_LIMITED.log(
           LoggerFactory.getLogger(SearchParts.class),

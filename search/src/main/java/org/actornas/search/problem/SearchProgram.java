@@ -28,6 +28,7 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
+import org.actornas.search.config.UnusedKeys;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
@@ -92,6 +93,8 @@ public final class SearchProgram {
     command.add("--data=" + (config.corpus().isGlosses() ? text : Path.of(text).toAbsolutePath()));
     Map<String, String> keys = new TreeMap<>(config.trainingSettings());
     keys.putAll(config.readingSettings());
+    UnusedKeys.of(config).forEach(unused -> keys.keySet().removeIf(unused::contains));
+    keys.put("nas.run.recipe", config.recipe().name().label());
     // CUDA hides all other GPUs, so this one has the number 0
     keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
     int cores = config.evaluation().trial().cores();

@@ -23,11 +23,11 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 
 /**
- * The text that travels with a search. {@code run.text} has the hash of its snapshot if there is
+ * The text that travels with a search. {@code facts.text} has the hash of its snapshot if there is
  * one, and its name and the hash of its files, as a {@link CodeVersion} has them.
  */
 public final class SentText {
-  public static final String KEY = "nas.run.text";
+  public static final String KEY = "nas.facts.text";
 
   /** The folder of the base model within a snapshot. */
   private static final String BASE = ".base-model";

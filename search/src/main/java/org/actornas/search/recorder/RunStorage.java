@@ -33,7 +33,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.KeptFiles;
-import org.actornas.search.migration.journal.JournalRun;
+import org.actornas.search.migration.StoredState;
 
 /**
  * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.
@@ -95,7 +95,7 @@ public final class RunStorage implements AutoCloseable {
       Function<Architecture, Optional<BufferedImage>> drawing)
       throws IOException {
     RunFile.requireOnlyFiles(run);
-    requireFormat(run, disk);
+    requireFormat(run);
     CheckpointFolder checkpoints = SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run));
     Optional<Restored<SavedSearch>> restored = restore(run, identity, inspection, checkpoints);
     Fence fence = Fence.take(run, disk);
@@ -142,12 +142,13 @@ public final class RunStorage implements AutoCloseable {
   public static void inspect(Path run, Identity identity, Inspection inspection)
       throws IOException {
     RunFile.requireOnlyFiles(run);
-    requireFormat(run, Disk.local());
+    requireFormat(run);
     var _ = restore(run, identity, inspection, SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run)));
   }
 
-  private static void requireFormat(Path run, Disk disk) throws IOException {
-    if (new JournalRun(run, disk).awaitsImport()) {
+  private static void requireFormat(Path run) throws IOException {
+    if (StoredState.isInJournal(run)
+        && SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run)).newest().isEmpty()) {
       throw new UnfitFilesException(
           "it has a journal and no checkpoint. nas resume imports such a search");
     }

@@ -1,19 +1,23 @@
 package org.actornas.search.recorder;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.actornas.checkpoint.CheckpointFolder;
+import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.Identity;
@@ -37,7 +42,10 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OptimizerState;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.work.FailureCause;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.search.migration.StoredIdentity;
+import org.actornas.search.migration.StoredState;
 
 /**
  * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything except
@@ -48,12 +56,8 @@ import org.actornas.protocol.work.Outcome;
  * outer optimizer, and {@code momentum} has its blocks in the form of {@code weights}.
  */
 public final class SavedSearchFormat {
-  /**
-   * The version of the format. 14, whose finalists have no brackets, 13, where they have no
-   * variants, 12, whose finals list no rounds, 11, which lacks the finals, and {@link Format10} are
-   * read too.
-   */
-  private static final int VERSION = 15;
+  /** The version of the format. {@link StoredState} lifts the earlier ones. */
+  private static final int VERSION = 16;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -70,7 +74,11 @@ public final class SavedSearchFormat {
           .addModule(
               new SimpleModule()
                   .addSerializer(float[].class, new FloatsToBase64())
-                  .addDeserializer(float[].class, new FloatsFromBase64()))
+                  .addDeserializer(float[].class, new FloatsFromBase64())
+                  .addSerializer(Duration.class, ToStringSerializer.instance)
+                  .addDeserializer(Duration.class, new DurationFromText()))
+          .addMixIn(FailureCause.class, NamedByClass.class)
+          .registerSubtypes(FailureCause.class.getPermittedSubclasses())
           .enable(
               DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
               DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -82,7 +90,7 @@ public final class SavedSearchFormat {
 
   /** The checkpoints in a folder. */
   public static CheckpointFolder in(Path folder) {
-    return new CheckpointFolder(folder, Format10.VERSION, VERSION);
+    return new CheckpointFolder(folder, StoredState.OLDEST, VERSION);
   }
 
   /** A {@link WeightsSnapshot} without the values of its blocks. */
@@ -174,8 +182,9 @@ public final class SavedSearchFormat {
    * @throws UnfitFilesException if the checkpoint belongs to another search
    */
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
-    State state = state(parts, identity.settings());
-    state.identity().requireSame(identity.ignoring(free(state, identity)));
+    State state = state(parts);
+    Identity saved = StoredIdentity.lifted(state.identity(), identity);
+    saved.requireSame(identity.ignoring(free(saved, state.search(), identity)));
     List<BlockValue> blocks = values(parts, WEIGHTS, state.weights().blocks());
     return new SavedSearch(
         state.search(),
@@ -187,16 +196,13 @@ public final class SavedSearchFormat {
   }
 
   /** The keys that may change. Finals that are under way must keep their recipe. */
-  private static Set<String> free(State state, Identity now) {
-    Set<String> before = state.identity().settings().keySet();
+  private static Set<String> free(Identity saved, SearchSnapshot search, Identity now) {
+    Set<String> before = saved.settings().keySet();
     Set<String> free = new HashSet<>(before);
     free.addAll(now.settings().keySet());
     free.removeIf(key -> !key.startsWith(FinalStage.SETTING));
-    if (state.search().isInFinals()) {
-      free.removeIf(
-          key ->
-              (before.contains(key) || now.implied().containsKey(key))
-                  && now.settings().containsKey(key));
+    if (search.isInFinals()) {
+      free.removeIf(key -> before.contains(key) && now.settings().containsKey(key));
     }
     free.addAll(now.ignored());
     return free;
@@ -204,31 +210,39 @@ public final class SavedSearchFormat {
 
   /** Reads the settings with which a checkpoint was saved. */
   static Map<String, String> settings(Identity identity, SavedParts parts) throws IOException {
-    return state(parts, identity.settings()).identity().settings();
+    return StoredIdentity.lifted(state(parts).identity(), identity).settings();
   }
 
   /** Reads only the memory buffer. The checkpoint may belong to any search. */
   static BufferSnapshot buffer(SavedParts parts) throws IOException {
-    return state(parts, Map.of()).buffer();
+    return state(parts).buffer();
   }
 
   /** Reads only the final stage; empty unless it has begun. */
   static Optional<FinalStage.Snapshot> finalStage(SavedParts parts) throws IOException {
-    return state(parts, Map.of()).search().phases().finals();
+    return state(parts).search().phases().finals();
   }
 
-  private static State state(SavedParts parts, Map<String, String> settings) throws IOException {
-    return parts.json(STATE, reader(parts.format(), settings), State.class);
-  }
-
-  /** Returns the reader of a format's state. */
-  static JsonMapper reader(int format, Map<String, String> settings) {
-    if (format >= 15) {
-      return JSON;
+  private static State state(SavedParts parts) throws IOException {
+    JsonNode state = parts.json(STATE, JSON, JsonNode.class);
+    try {
+      StoredState.lift(state, parts.format(), JSON);
+      return JSON.convertValue(state, State.class);
+    } catch (IllegalArgumentException | UnsupportedOperationException e) {
+      throw new DamagedFileException(
+          parts.manifest(), "its part 'state' is wrong: " + e.getMessage(), e);
     }
-    JsonMapper reader = format == Format10.VERSION ? Format10.reader(JSON, settings) : JSON.copy();
-    reader.disable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES); // of the finals
-    return reader;
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+  private interface NamedByClass {}
+
+  private static final class DurationFromText extends JsonDeserializer<Duration> {
+    @Override
+    public Duration deserialize(JsonParser json, DeserializationContext context)
+        throws IOException {
+      return Duration.parse(json.getText());
+    }
   }
 
   /** Writes every float exactly, including NaN. */

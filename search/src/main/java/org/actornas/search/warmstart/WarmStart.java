@@ -313,13 +313,13 @@ public final class WarmStart {
    */
   private static String wayToSpaceOf(SearchConfig before, SearchConfig now) {
     Cells cells = before.recipe().cells();
-    boolean isNamed = now.recipeChoice().isNamed();
+
     if (!cells.layout().equals(now.recipe().cells().layout())) {
-      return isNamed && now.recipe().name() != before.recipe().name()
+      return now.recipe().name() != before.recipe().name()
           ? ". It had the recipe " + before.recipe().name().label()
           : ". Set search-space.parts = " + before.values().get("nas.search-space.parts");
     }
-    return isNamed && cells.nodes() != now.recipe().cells().nodes()
+    return cells.nodes() != now.recipe().cells().nodes()
         ? ". Set search-space.nodes = " + cells.nodes()
         : "";
   }

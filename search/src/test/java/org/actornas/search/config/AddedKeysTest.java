@@ -1,17 +1,24 @@
 package org.actornas.search.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.actornas.checkpoint.Identity;
 import org.actornas.search.StoredRuns;
+import org.actornas.search.migration.StoredConfig;
+import org.actornas.search.migration.StoredIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The default of {@code search.race-size} is 25, and its value in added-keys.conf is 1. */
 class AddedKeysTest {
@@ -36,7 +43,7 @@ class AddedKeysTest {
       lacking.addAll(keys);
     }
 
-    assertThat(keys(AddedKeys.VALUES))
+    assertThat(keys(ConfigFactory.parseResources("added-keys.conf")))
         .as("added-keys.conf, which gives each new key the value that keeps the earlier behaviour")
         .containsExactlyInAnyOrderElementsOf(lacking);
   }
@@ -45,11 +52,14 @@ class AddedKeysTest {
   void a_stored_configuration_gets_the_earlier_behaviour_and_a_new_one_the_default()
       throws Exception {
     Path stored = StoredRuns.named("journal").folder().resolve("stored/finished/config.conf");
-    Path own = Files.writeString(folder.resolve("own.conf"), "nas.search.epochs = 3");
+    Path own =
+        Files.writeString(
+            folder.resolve("own.conf"), "nas { search.epochs = 3, run.recipe = fixed }");
     Path trimmed =
         Files.writeString(
             folder.resolve("trimmed.conf"),
-            Files.readString(stored).replaceFirst("final-samples = \\d+", ""));
+            Files.readString(stored).replaceFirst("final-samples = \\d+", "")
+                + "nas.run.recipe = fixed");
 
     assertThat(raceSize(new ConfigSources().run(stored))).isEqualTo(1);
     assertThat(raceSize(new ConfigSources().file(stored))).isEqualTo(1);
@@ -57,7 +67,10 @@ class AddedKeysTest {
     assertThat(raceSize(new ConfigSources().run(stored).assignment(KEY + "=3"))).isEqualTo(3);
     assertThat(raceSize(new ConfigSources().file(own))).isEqualTo(25);
     assertThat(raceSize(new ConfigSources().file(trimmed))).isEqualTo(25);
-    assertThat(raceSize(new ConfigSources().text("nas.search.epochs = 3", "new"))).isEqualTo(25);
+    assertThat(
+            raceSize(
+                new ConfigSources().text("nas { search.epochs = 3, run.recipe = fixed }", "new")))
+        .isEqualTo(25);
   }
 
   private static int raceSize(ConfigSources sources) throws InvalidConfigException {
@@ -65,9 +78,44 @@ class AddedKeysTest {
   }
 
   @Test
-  void the_identity_of_a_training_run_knows_the_added_keys() throws InvalidConfigException {
-    SearchConfig config = new ConfigSources().resolve().settings();
+  void a_checkpoint_without_a_key_resumes_only_with_its_earlier_value() throws Exception {
+    Path stored = StoredRuns.named("journal").folder().resolve("stored/finished/config.conf");
+    Identity now = new ConfigSources().run(stored).resolve().settings().searchOf("");
+    Set<String> added = keys(ConfigFactory.parseResources("added-keys.conf"));
+    Identity saved =
+        new Identity("", now.ignoring(added).settings())
+            .with("nas.weights.own-optimizers", "false");
 
-    assertThat(config.trainingOf("text").with("the cell", "0").implied()).containsEntry(KEY, "1");
+    assertThat(StoredIdentity.lifted(saved, now).settings()).isEqualTo(now.settings());
+    Identity other = now.with(KEY, "3");
+    assertThatThrownBy(() -> StoredIdentity.lifted(saved, other).requireSame(other))
+        .hasMessageContaining(KEY + " has changed from 1 to 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true, fixed", "240000, false, bounded", "240000, true, parts"})
+  void a_run_without_a_named_recipe_gets_the_name_of_its_settings(
+      int bound, boolean parts, String name) {
+    Config stored =
+        ConfigFactory.parseMap(
+            Map.of("nas.from-scratch.parameters", bound, "nas.search-space.parts", parts));
+
+    assertThat(StoredConfig.lifted(stored).getString("nas.run.recipe")).isEqualTo(name);
+  }
+
+  @Test
+  void a_stored_job_of_shrink_gets_its_facts_and_the_module_of_today() {
+    Config lifted =
+        StoredConfig.lifted(
+            ConfigFactory.parseString(
+                "nas { run.job = j, corpus.files = gitignore, supernet.keep-best = false, evaluation.command = [python3, -m, actornas.shrink_job] }"));
+
+    assertThat(lifted.getConfig("nas.facts").root().unwrapped())
+        .containsEntry("job", "j")
+        .containsEntry("caller", "actornas.shrink")
+        .containsEntry("ignores-tracked-files", true);
+    assertThat(lifted.getStringList("nas.evaluation.command")).endsWith("actornas._shrink.job");
+    assertThat(keys(lifted)).isSubsetOf(keys(Reference.VALUES));
+    assertThat(StoredConfig.lifted(lifted)).isEqualTo(lifted);
   }
 }

@@ -65,7 +65,8 @@ class CellGoalsTest {
   }
 
   private SearchConfig config(String kind, String goals) throws Exception {
-    return Configs.file(folder, "nas { evaluation.kind = %s, %s }".formatted(kind, goals))
+    return Configs.file(
+            folder, "nas { run.recipe = fixed, evaluation.kind = %s, %s }".formatted(kind, goals))
         .resolve()
         .on(1)
         .settings();

@@ -29,9 +29,7 @@ class ConfigSourcesTest {
     SearchConfig settings = new ConfigSources().resolve().settings();
 
     assertThat(settings).isEqualTo(new ConfigSources().preset("demo").resolve().settings());
-    assertThat(settings.recipe().sharedSizes().sizing().embedding())
-        .as("0: as H")
-        .isEqualTo(settings.recipe().sharedSizes().sizing().roughHidden());
+    assertThat(settings.recipeName()).contains("one-stage");
     assertThat(settings.workers().leaseTimeout()).isEqualTo(Duration.ofSeconds(60));
     assertThat(settings.log().maxFileSize()).isEqualTo(64L << 20);
   }

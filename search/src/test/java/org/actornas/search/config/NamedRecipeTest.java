@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.actornas.recurrent.recipe.retrain.PartsCost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,19 +38,29 @@ class NamedRecipeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "fixed, from-scratch.parameters=0",
-    "bounded, run.seed=1",
-    "parts, search-space.parts=true"
+    "corpus.tokens=words, one-stage",
+    "corpus.tokens=subwords, one-stage",
+    "from-scratch.parameters=100k, one-stage",
+    "from-scratch.hidden-size=32 finals.budget=0, one-stage",
+    "evaluation.kind=scratch, fixed"
   })
-  void a_name_gives_the_defaults_that_the_released_rules_give_its_recipe(String name, String key)
+  void a_search_without_a_name_has_the_main_recipe_if_it_shares_weights(String keys, String name)
       throws InvalidConfigException {
-    assertThat(sources(key).resolve().settings().recipeName()).contains(name);
-    assertThat(differences(sources("run.recipe=" + name), sources(key))).isEmpty();
-    assertThat(differences(sources("run.recipe=" + name + " corpus.tokens=subwords"), sources(key)))
-        .containsExactly("corpus.tokens");
+    assertThat(sources(keys).resolve().settings().recipeName()).contains(name);
   }
 
-  static Stream<Arguments> keysOfTheReleasedRules() {
+  @Test
+  void a_study_and_the_presets_of_the_paper_have_fixed_sizes() throws InvalidConfigException {
+    for (ConfigSources sources :
+        List.of(
+            new ConfigSources().forStudy(),
+            new ConfigSources().preset("paper"),
+            new ConfigSources().preset("ptb-small"))) {
+      assertThat(sources.resolve().settings().recipeName()).contains("fixed");
+    }
+  }
+
+  static Stream<Arguments> independentKeys() {
     return Stream.of("bounded", "parts")
         .flatMap(
             name ->
@@ -70,7 +81,7 @@ class NamedRecipeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("keysOfTheReleasedRules")
+  @MethodSource("independentKeys")
   @CsvSource({
     "fixed, search-space.parts=true",
     "fixed, from-scratch.optimizer=adamw",
@@ -117,7 +128,7 @@ class NamedRecipeTest {
     assertThatThrownBy(() -> sources("run.recipe=parts evaluation.kind=java").resolve())
         .hasMessageContaining("only the language model has recipes");
     assertThatThrownBy(() -> sources("run.recipe=part").resolve())
-        .hasMessageContainingAll("fixed, bounded, parts, one-stage, auto", "did you mean parts");
+        .hasMessageContainingAll("fixed, bounded, parts, one-stage", "did you mean parts");
   }
 
   @Test
@@ -163,20 +174,57 @@ class NamedRecipeTest {
   }
 
   @Test
-  void a_size_lifts_the_bound_of_a_stored_run_only_without_a_name() throws Exception {
-    for (String name : List.of("auto", "bounded")) {
-      Path stored =
-          Files.writeString(
-              folder.resolve("config.conf"), sources("run.recipe=" + name).resolve().runText());
+  void a_bound_replaces_the_widths_of_a_stored_run() throws Exception {
+    Path stored =
+        Files.writeString(
+            folder.resolve("config.conf"), sources("run.recipe=fixed").resolve().runText());
+    ConfigSources bounded =
+        new ConfigSources()
+            .run(stored)
+            .assignment("run.recipe=bounded")
+            .assignment("from-scratch.parameters=1M");
 
-      SearchConfig changed =
-          new ConfigSources()
-              .run(stored)
-              .assignment("from-scratch.hidden-size=32")
-              .resolve()
-              .settings();
+    assertThat(bounded.resolve().settings().values())
+        .containsEntry("nas.from-scratch.hidden-size", "0");
+  }
 
-      assertThat(changed.recipeName()).contains(name.equals("auto") ? "fixed" : "bounded");
-    }
+  @ParameterizedTest
+  @CsvSource({
+    "from-scratch.parameters=3MB, 1.5M",
+    "from-scratch.parameters=2.5, 1.5M",
+    "from-scratch.hidden-size=0, from 1 to",
+    "finals.choose=[depth], embedding-size"
+  })
+  void a_wrong_value_names_a_right_one(String assignment, String right) {
+    assertThatThrownBy(() -> sources("run.recipe=fixed " + assignment).resolve())
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining(right);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.recipe=parts, true, 0",
+    "run.recipe=parts budget.time=1h, true, 0.1",
+    "run.recipe=bounded budget.time=1h, false, 0",
+    "run.recipe=fixed search-space.parts=true, true, 0"
+  })
+  void a_budget_of_time_charges_for_the_parts(String assignments, boolean parts, float weight)
+      throws InvalidConfigException {
+    SearchConfig config = sources(assignments).resolve().settings();
+
+    assertThat(config.space().names().contains("copying")).isEqualTo(parts);
+    assertThat((float) ((PartsCost) config.recipe().charge(2000)).weight()).isEqualTo(weight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.strategy=darts, the choice of a part has none",
+    "evaluation.kind=java, only the language model has parts",
+    "'constraints=[{name=microseconds_per_token,max=40}]', only cells have a time per token"
+  })
+  void a_search_that_cannot_decide_the_parts_says_why(String assignment, String reason) {
+    assertThatThrownBy(
+            () -> sources("run.recipe=fixed search-space.parts=true " + assignment).resolve())
+        .hasMessageContaining(reason);
   }
 }

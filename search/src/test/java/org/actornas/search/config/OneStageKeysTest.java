@@ -61,19 +61,15 @@ class OneStageKeysTest {
         "model.hidden-size=32",
         "model.batch-size=8",
         "finals.candidates=3",
-        "finals.budget=0",
-        "from-scratch.parameters=0",
         "run.strategy=darts",
         "search-space.parts=false",
         "search-space.node=plain",
         "search.learning-rate.initial=5",
-        "finals.yardstick=same-width from-scratch.parameters=100k",
-        "start-with=[{cell=\"0\"}]"
+        "finals.yardstick=same-width from-scratch.parameters=100k"
       })
-  void a_demo_with_a_key_of_another_recipe_follows_the_released_rules(String keys)
-      throws InvalidConfigException {
-    assertThat(demo(keys).settings().values())
-        .isEqualTo(demo(keys + " corpus.tokens=subwords").settings().values());
+  void a_key_of_another_recipe_is_rejected_with_the_name_of_one_that_has_it(String keys) {
+    assertThatThrownBy(() -> demo(keys))
+        .hasMessageMatching("(?s).*--recipe (fixed|bounded|parts).*");
   }
 
   @ParameterizedTest
@@ -85,7 +81,7 @@ class OneStageKeysTest {
     "one-stage, run.strategy=darts, has no gradient",
     "one-stage, start-with=[{cell=\"0\"}], lstm + layer 0",
     "parts, search-space.lookup=true, needs --recipe one-stage",
-    "auto, finals.yardstick=none, needs --recipe one-stage"
+    "fixed, finals.yardstick=none, needs --recipe one-stage"
   })
   void a_key_that_a_named_recipe_cannot_honour_is_rejected(
       String recipe, String key, String advice) {

@@ -56,7 +56,11 @@ class PrecisionChoiceTest {
 
   @Test
   void a_run_records_what_auto_has_chosen(@TempDir Path folder) throws Exception {
-    ResolvedConfig large = new ConfigSources().assignment("model.hidden-size=512").resolve();
+    ResolvedConfig large =
+        new ConfigSources()
+            .assignment("run.recipe=fixed")
+            .assignment("model.hidden-size=512")
+            .resolve();
     Path stored = Files.writeString(folder.resolve("config.conf"), large.on(2).runText());
 
     assertThat(new ConfigSources().run(stored).resolve().settings().precision())

@@ -106,7 +106,12 @@ class ProgramKeysTest {
     "start-with=[{}], 15, 100"
   })
   void shared_weights_take_both(String assignment, int epochs, int samples) throws Exception {
-    SearchConfig config = new ConfigSources().assignment(assignment).resolve().settings();
+    SearchConfig config =
+        new ConfigSources()
+            .assignment("run.recipe=bounded")
+            .assignment(assignment)
+            .resolve()
+            .settings();
 
     assertThat(config.search().epochs()).isEqualTo(epochs);
     assertThat(config.search().candidates().count()).isEqualTo(samples);

@@ -117,7 +117,7 @@ class SearchConfigTest {
   }
 
   private static SearchConfig settings(String... assignments) throws InvalidConfigException {
-    ConfigSources sources = new ConfigSources().assignment("from-scratch.parameters=0");
+    ConfigSources sources = new ConfigSources().assignment("run.recipe=fixed");
     List.of(assignments).forEach(sources::assignment);
     return sources.resolve().settings();
   }

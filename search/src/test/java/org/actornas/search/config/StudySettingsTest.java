@@ -1,7 +1,6 @@
 package org.actornas.search.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StudySettingsTest {
   private static final String PROGRAM =
@@ -44,10 +44,8 @@ class StudySettingsTest {
       textBlock =
           """
           run.recipe = fixed | model.hidden-size | 256 | from-scratch.hidden-size
-          run.seed = 2 | from-scratch.parameters | 100k | from-scratch.optimizer
-          from-scratch.parameters = 100k | from-scratch.parameters | 0 | from-scratch.hidden-size
+          run.seed = 2 | run.recipe | bounded | from-scratch.optimizer
           run.recipe = one-stage | from-scratch.parameters | 100k | from-scratch.hidden-size
-          run.seed = 2 | corpus.tokens | subwords | search-space.parts
           run.seed = 2 | budget.time | 30s | search.final-samples
           run.seed = 2 | budget.evaluations | 100 | search.epochs
           PROGRAM | budget.evaluations | 9 | search.epochs
@@ -125,13 +123,15 @@ class StudySettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"nas.corpus.path = ${PATH}, PATH", "include \"more.conf\", include"})
-  void stored_sources_read_nothing_of_this_machine(String text, String words) throws Exception {
+  @ValueSource(
+      strings = {"nas.corpus.path = ${PATH}", "include \"more.conf\"", "nas.run.recipe = auto"})
+  void stored_sources_that_read_this_machine_or_are_outdated_do_not_count(String text)
+      throws Exception {
     ResolvedConfig study = here(sources(""));
+    StudySettings settings =
+        new StudySettings(study, Optional.of(new GivenSources("", text, "", "", false)));
 
-    assertThatThrownBy(
-            () -> new StudySettings(study, Optional.of(new GivenSources("", text, "", "", false))))
-        .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContaining(words);
+    assertThat(settings.of(Map.of(), "--vary", Map.of()).settings().values())
+        .isEqualTo(study.settings().values());
   }
 }

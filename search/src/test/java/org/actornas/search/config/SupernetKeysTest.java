@@ -77,7 +77,7 @@ class SupernetKeysTest {
           start-with=[{x=1}] search.final-samples=1 | expected fewer entries
           finals.rounds=[{goal=5,total=9}] | only the last one reaches its total
           finals.rounds=[{goal=9,total=9}] | expected at least
-          supernet.bound-decision=x      | include each of nas.finals.bounds
+          facts.bound-decision=x      | include each of nas.finals.bounds
           budget.patience=5              | expected 0 with shared weights
           evaluation.command=sh,a,{x}    | filled in with nas.evaluation.kind = supernet
           evaluation.command=sh,a,{x} evaluation.kind=command evaluation.keep-alive=true | filled in with nas.evaluation.keep-alive

@@ -91,7 +91,7 @@ class WorkerCountTest {
   }
 
   private static ResolvedConfig resolved(String settings) throws InvalidConfigException {
-    ConfigSources sources = new ConfigSources();
+    ConfigSources sources = new ConfigSources().assignment("run.recipe=fixed");
     Stream.of(settings.split(" ")).forEach(sources::assignment);
     return sources.resolve();
   }

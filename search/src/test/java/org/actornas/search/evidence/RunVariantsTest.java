@@ -18,7 +18,7 @@ class RunVariantsTest {
   private static List<RunVariant> of(String... runs) throws InvalidConfigException {
     List<RunVariants.Settings> settings = new ArrayList<>();
     for (String run : runs) {
-      ConfigSources sources = new ConfigSources();
+      ConfigSources sources = new ConfigSources().assignment("run.recipe=fixed");
       List.of(run.split(" ")).forEach(sources::assignment);
       SearchConfig config = sources.resolve().settings();
       settings.add(RunVariants.Settings.of(config.run().strategyName(), config));

@@ -76,7 +76,7 @@ class ArrivingSnapshotTest {
         SavedSnapshot.in(
             dir.resolve("core/data"), SnapshotArchive.of(data.project(), data.files()));
     zip = sent.in(dir.resolve("core/data"));
-    search = sources.option("a test", "run.data", sent.text()).resolve().on(1).settings();
+    search = sources.option("a test", "facts.data", sent.text()).resolve().on(1).settings();
     Duration patience = Duration.ofSeconds(20);
     TransferSettings settings =
         new TransferSettings(1 << 20, 1 << 20, patience, patience, patience, Optional.empty());

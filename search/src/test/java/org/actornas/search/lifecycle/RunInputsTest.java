@@ -56,7 +56,8 @@ class RunInputsTest {
         """
       nas.search-space.decisions = [{ name = a, choices = [a.yaml, notes2] }]
       nas.evaluation { kind = command, command = [sh, train.sh, "--data=rows", log.csv, --out, old] }
-      nas.run { start-directory = "%s", job = "{\\"hashes\\": {\\"train\\": \\"%s\\"}}" }
+      nas.run { start-directory = "%s" }
+        nas.facts { job =  "{\\"hashes\\": {\\"train\\": \\"%s\\"}}" }
       """
             .formatted(project, rows);
     return new ConfigSources().text(search, "test").resolve();

@@ -79,6 +79,7 @@ class SearchGuardianTest {
   void sizes_that_are_too_large_for_the_vocabulary_are_a_configuration_error() throws Exception {
     SearchConfig large =
         new ConfigSources()
+            .assignment("run.recipe=fixed")
             .assignment("model.embedding-size=30000")
             .assignment("model.hidden-size=30000")
             .resolve()

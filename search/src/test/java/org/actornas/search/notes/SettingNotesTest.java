@@ -30,15 +30,6 @@ class SettingNotesTest {
     return sources.resolve();
   }
 
-  @Test
-  void a_strategy_that_drops_the_parts_of_raw_text_says_so() throws InvalidConfigException {
-    ConfigSources sources =
-        new ConfigSources().assignment("corpus.tokens=subwords").assignment("run.strategy=darts");
-
-    assertThat(settings(sources.resolve())).containsExactly("search-space.parts");
-    assertThat(settings(sources.assignment("search-space.parts=false").resolve())).isEmpty();
-  }
-
   private static List<String> settings(ResolvedConfig config) {
     return Stream.of(SettingNotes.ofEvaluation(config), SettingNotes.ofStrategy(config))
         .flatMap(List::stream)
@@ -58,7 +49,6 @@ class SettingNotesTest {
           PROGRAM corpus.path=text                             | [corpus.path]
           PROGRAM search-space.nodes=3                         | [search-space.nodes]
           evaluation.compare-from-step=2 model.hidden-size=9   | [evaluation.compare-from-step]
-          evaluation.kind=scratch evaluation.link-paths=false  | [evaluation.link-paths]
           evaluation.kind=scratch model.hidden-size=9          | []
           evaluation.kind=scratch model.hidden-size=9 model.batch-size=3         | [model.batch-size]
           evaluation.kind=scratch model.hidden-size=9 from-scratch.hidden-size=5 | [model.hidden-size]

@@ -119,7 +119,7 @@ class PythonStrategyTest {
     CodeVersion sent =
         SavedSnapshot.in(RunFile.CODE.in(run), SnapshotArchive.of(folder, List.of(file)));
     Files.writeString(file, "edited");
-    SearchConfig onCore = config("run.code=" + sent.text()).onNode(config(), "run", 1);
+    SearchConfig onCore = config("facts.code=" + sent.text()).onNode(config(), "run", 1);
     Path zip = sent.in(RunFile.CODE.in(run));
     StrategyFolder code = new StrategyFolder(onCore);
 

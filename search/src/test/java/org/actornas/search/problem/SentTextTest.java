@@ -28,7 +28,7 @@ class SentTextTest {
     return new ConfigSources()
         .option("a test", "corpus.path", text.toString())
         .option("a test", "corpus.tokens", "subwords")
-        .option("a test", "run.text", version)
+        .option("a test", "facts.text", version)
         .resolve();
   }
 

@@ -81,7 +81,7 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
 
   @Override
   public List<String> fixedKeys() {
-    return List.of("nas.run.recipe", "nas.run.base-architecture", "nas." + sharedKeys());
+    return List.of("nas.run.recipe", "nas.facts.base-architecture", "nas." + sharedKeys());
   }
 
   // ---- The sizes are those of the model.

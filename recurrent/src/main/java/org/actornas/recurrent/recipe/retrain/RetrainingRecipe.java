@@ -62,12 +62,11 @@ public record RetrainingRecipe(
   /**
    * Builds the recipe that some settings amount to.
    *
-   * @param named the name that the user has given; empty if the settings give it
    * @param choices what the finals decide besides the wiring
    * @param timeWeight how much a model is charged for the time of its parts
    */
   public static RetrainingRecipe of(
-      Optional<RecipeName> named,
+      RecipeName name,
       SharedModelSettings model,
       Regularization regularization,
       TrainingSettings training,
@@ -77,7 +76,7 @@ public record RetrainingRecipe(
     Cells cells = model.cells();
     boolean hasParts = cells.layout() instanceof PartsLayout;
     return new RetrainingRecipe(
-        named.orElseGet(() -> RecipeName.of(training.sizing().bound().isPresent(), hasParts)),
+        name,
         model,
         regularization,
         training,

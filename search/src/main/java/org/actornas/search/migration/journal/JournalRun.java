@@ -25,6 +25,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.runs.results.Metric;
+import org.actornas.search.migration.StoredState;
 import org.actornas.search.recorder.PolicyFile;
 import org.actornas.search.recorder.RunFiles;
 import org.actornas.search.recorder.SavedSearch;
@@ -47,8 +48,7 @@ public final class JournalRun {
 
   /** Whether the folder belongs to such a search, and has not been imported yet. */
   public boolean awaitsImport() throws IOException {
-    return (Files.isDirectory(run.resolve("journal")) || Files.isDirectory(weights()))
-        && SavedSearchFormat.in(checkpoints).newest().isEmpty();
+    return StoredState.isInJournal(run) && SavedSearchFormat.in(checkpoints).newest().isEmpty();
   }
 
   /** The folder of the shared weights. */
