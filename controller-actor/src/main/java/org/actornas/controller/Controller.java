@@ -41,6 +41,7 @@ import org.actornas.protocol.ControllerProtocol.WorkDone;
 import org.actornas.protocol.ControllerProtocol.WorkFailed;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -213,25 +214,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Received.class, received -> handle(() -> onReceived(received.message())))
-        .onMessage(WorkerGone.class, gone -> handle(() -> onWorkerGone(gone)))
-        .onMessage(Tick.class, tick -> handle(() -> core.onTick(now())))
-        .onMessage(EndDraw.class, end -> handle(this::onEndDraw))
-        .onMessage(ShowProgress.class, show -> handle(this::onShowProgress))
-        .onMessage(Drawn.class, drawn -> handle(() -> onDrawn(drawn)))
-        .onMessage(
-            LearnedFrom.class, learned -> handle(() -> core.onLearned(learned.results(), now())))
-        .onMessage(
-            Mixed.class,
-            mixed ->
-                handle(() -> mixed.worker().tell(new WorkerProtocol.LeaseGranted(mixed.lease()))))
-        .onMessage(PolicyFailed.class, failed -> handle(() -> onPolicyFailed(failed)))
-        .onMessage(
-            Stored.class, stored -> handle(() -> core.onStored(stored.answer().size(), now())))
-        .onMessage(
-            Remembered.class,
-            cells -> handle(() -> core.onRemembered(cells.answer().architectures(), now())))
-        .onMessage(SaveEnded.class, ended -> handle(() -> onSaveEnded(ended.answer())))
+        .onAnyMessage(this::onCommand)
         .onSignal(PostStop.class, signal -> onPostStop())
         .build();
   }
@@ -240,8 +223,21 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     return clock.getAsLong();
   }
 
-  private Behavior<Command> handle(Runnable message) {
-    message.run();
+  private Behavior<Command> onCommand(Command command) {
+    switch (command) {
+      case Received received -> onReceived(received.message());
+      case WorkerGone gone -> core.onWorkerGone(gone.workerId(), gone.ref(), now());
+      case Tick _ -> core.onTick(now());
+      case EndDraw _ -> onEndDraw();
+      case ShowProgress _ -> onShowProgress();
+      case Drawn drawn -> core.onDrawn(drawn.samples(), drawn.policyVersion(), now());
+      case LearnedFrom learned -> core.onLearned(learned.results(), now());
+      case Mixed mixed -> mixed.worker().tell(new WorkerProtocol.LeaseGranted(mixed.lease()));
+      case PolicyFailed failed -> onPolicyFailed(failed);
+      case Stored stored -> core.onStored(stored.answer().size(), now());
+      case Remembered cells -> core.onRemembered(cells.answer().architectures(), now());
+      case SaveEnded ended -> onSaveEnded(ended.answer());
+    }
     act();
     return this;
   }
@@ -284,18 +280,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         .ifPresent(partners.recorder()::tell);
   }
 
-  private void onWorkerGone(WorkerGone gone) {
-    core.onWorkerGone(gone.workerId(), gone.ref(), now());
-  }
-
   private void onEndDraw() {
     if (isDrawing.get()) {
       partners.strategy().interrupt();
     }
-  }
-
-  private void onDrawn(Drawn drawn) {
-    core.onDrawn(drawn.samples(), drawn.policyVersion(), now());
   }
 
   private void onPolicyFailed(PolicyFailed failed) {
@@ -329,71 +317,69 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   }
 
   private void act(ControllerAction<ActorRef<WorkerProtocol>> action) {
-    if (action instanceof ControllerAction.Tell<ActorRef<WorkerProtocol>> tell) {
-      tell(tell.worker(), tell.message());
-    } else if (action instanceof ControllerAction.Watch<ActorRef<WorkerProtocol>> watch) {
-      getContext().watchWith(watch.worker(), new WorkerGone(watch.workerId(), watch.worker()));
-    } else if (action instanceof ControllerAction.MergeRound<ActorRef<WorkerProtocol>>) {
-      partners.store().tell(new WeightsProtocol.MergeRound());
-    } else if (action instanceof ControllerAction.Wake<ActorRef<WorkerProtocol>> wake) {
-      timers.startSingleTimer("wake", new Tick(), wake.delay());
-    } else if (action instanceof ControllerAction.Draw<ActorRef<WorkerProtocol>> draw) {
-      askPolicy(
-          strategy -> {
-            isDrawing.set(true);
-            try {
-              return new Drawn(draw.from(strategy), strategy.version());
-            } finally {
-              isDrawing.set(false);
-            }
-          });
-    } else if (action instanceof ControllerAction.Learn<ActorRef<WorkerProtocol>> learn) {
-      askPolicy(strategy -> new LearnedFrom(strategy.learn(learn.results(), learn.remembered())));
-    } else if (action instanceof ControllerAction.Prepare<ActorRef<WorkerProtocol>> prepare) {
-      // An error can be ignored here, because the next update would fail in the same way.
-      var _ =
-          partners
-              .strategy()
-              .call(
-                  strategy -> {
-                    strategy.prepare(prepare.remembered());
-                    return true;
-                  });
-    } else if (action instanceof ControllerAction.Store<ActorRef<WorkerProtocol>> store) {
-      partners
-          .buffer()
-          .tell(
+    ActorRef<BufferProtocol> buffer = partners.buffer();
+    ActorRef<RecorderProtocol> recorder = partners.recorder();
+    ActorRef<News> listener = partners.listener();
+    switch (action) {
+      case ControllerAction.Tell(var worker, var message) -> tell(worker, message);
+      case ControllerAction.Watch(var id, var worker) ->
+          getContext().watchWith(worker, new WorkerGone(id, worker));
+      case ControllerAction.MergeRound() -> partners.store().tell(new WeightsProtocol.MergeRound());
+      case ControllerAction.Wake(var delay) -> timers.startSingleTimer("wake", new Tick(), delay);
+      case ControllerAction.Draw<?> draw -> askPolicy(strategy -> draw(draw, strategy));
+      case ControllerAction.Learn(var results, var remembered) ->
+          askPolicy(strategy -> new LearnedFrom(strategy.learn(results, remembered)));
+      case ControllerAction.Prepare(var remembered) -> prepare(remembered);
+      case ControllerAction.Store(var epoch, var cells) ->
+          buffer.tell(
               new BufferProtocol.Store(
-                  store.epoch(),
-                  store.cells(),
+                  epoch,
+                  cells,
                   getContext().messageAdapter(BufferProtocol.Stored.class, Stored::new)));
-    } else if (action instanceof ControllerAction.Remember<ActorRef<WorkerProtocol>> remember) {
-      partners
-          .buffer()
-          .tell(
+      case ControllerAction.Remember(var counter, var count) ->
+          buffer.tell(
               new BufferProtocol.Sample(
-                  remember.counter(),
-                  remember.count(),
+                  counter,
+                  count,
                   getContext().messageAdapter(BufferProtocol.Sampled.class, Remembered::new)));
-    } else if (action instanceof ControllerAction.RecordHistory<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RecorderProtocol.RecordHistory(record.lines()));
-      partners.listener().tell(new Evaluated(record.lines()));
-    } else if (action instanceof ControllerAction.RecordEpoch<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RecorderProtocol.RecordEpoch(record.epoch(), record.took()));
-      partners.listener().tell(new EpochFinished(record.standing(), record.took()));
-    } else if (action instanceof ControllerAction.RecordTraining<ActorRef<WorkerProtocol>> record) {
-      partners.recorder().tell(new RecorderProtocol.RecordTraining(record.point()));
-    } else if (action instanceof ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
-      save(save);
-    } else if (action instanceof ControllerAction.Rest<ActorRef<WorkerProtocol>>) {
-      partners.listener().tell(new Paused(core.status()));
-    } else if (action instanceof ControllerAction.End<ActorRef<WorkerProtocol>> end) {
-      partners.listener().tell(new Ended(end.how(), end.epochs(), end.effort()));
-    } else if (action instanceof ControllerAction.Finish<ActorRef<WorkerProtocol>>) {
-      partners.listener().tell(new Saved());
-    } else if (action instanceof ControllerAction.Break<ActorRef<WorkerProtocol>> broken) {
-      throw new IllegalStateException(broken.reason());
+      case ControllerAction.RecordHistory(var lines) -> {
+        recorder.tell(new RecorderProtocol.RecordHistory(lines));
+        listener.tell(new Evaluated(lines));
+      }
+      case ControllerAction.RecordEpoch(var epoch, var standing, var took) -> {
+        recorder.tell(new RecorderProtocol.RecordEpoch(epoch, took));
+        listener.tell(new EpochFinished(standing, took));
+      }
+      case ControllerAction.RecordTraining(var point) ->
+          recorder.tell(new RecorderProtocol.RecordTraining(point));
+      case ControllerAction.Save<?> save -> save(save);
+      case ControllerAction.Rest() -> listener.tell(new Paused(core.status()));
+      case ControllerAction.End(var how, var epochs, var effort) ->
+          listener.tell(new Ended(how, epochs, effort));
+      case ControllerAction.Finish() -> listener.tell(new Saved());
+      case ControllerAction.Break(var reason) -> throw new IllegalStateException(reason);
     }
+  }
+
+  private Drawn draw(ControllerAction.Draw<?> draw, SearchStrategy strategy) {
+    isDrawing.set(true);
+    try {
+      return new Drawn(draw.from(strategy), strategy.version());
+    } finally {
+      isDrawing.set(false);
+    }
+  }
+
+  /** An error can be ignored here, because the next update would fail in the same way. */
+  private void prepare(List<Architecture> remembered) {
+    var _ =
+        partners
+            .strategy()
+            .call(
+                strategy -> {
+                  strategy.prepare(remembered);
+                  return true;
+                });
   }
 
   /** No checkpoint holds a task's mixture, so the strategy adds its present one to each lease. */
@@ -416,7 +402,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * Starts saving a checkpoint. All snapshots are requested before the controller sends any other
    * message, so the saved weights contain no updates from later leases.
    */
-  private void save(ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
+  private void save(ControllerAction.Save<?> save) {
     partners
         .recorder()
         .tell(

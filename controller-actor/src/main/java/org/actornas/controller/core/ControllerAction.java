@@ -3,7 +3,6 @@ package org.actornas.controller.core;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
@@ -33,41 +32,30 @@ public sealed interface ControllerAction<W> {
   /** Call {@link ControllerCore#onWorkerGone} when this worker has ended. */
   record Watch<W>(String workerId, W worker) implements ControllerAction<W> {}
 
-  /**
-   * Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}.
-   *
-   * @param given architectures that take the place of the first proposals
-   * @param untried empty if the strategy may propose any architecture
-   */
-  record Draw<W>(
-      long firstCounter,
-      int count,
-      Next.Purpose purpose,
-      List<Architecture> given,
-      List<Architecture> running,
-      Optional<UntriedProposals> untried,
-      List<Architecture> kept)
-      implements ControllerAction<W> {
+  /** Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}. */
+  record Draw<W>(Next.Sample sample, Next.Guidance guidance) implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
     public List<SampledArchitecture> from(SearchStrategy strategy) {
-
       List<SampledArchitecture> samples =
-          new ArrayList<>(given.stream().map(strategy::describe).toList());
-      long counter = firstCounter + given.size();
-      if (purpose == Next.Purpose.TRAINING) {
-        samples.addAll(strategy.forTraining(counter, count));
-      } else if (purpose == Next.Purpose.CANDIDATES) {
-        samples.addAll(strategy.best(counter, count - given.size()));
+          new ArrayList<>(guidance.given().stream().map(strategy::describe).toList());
+      long counter = sample.firstCounter() + samples.size();
+      int wanted = sample.count() - samples.size();
+      List<Architecture> running = guidance.running();
+      if (sample.purpose() == Next.Purpose.TRAINING) {
+        samples.addAll(strategy.forTraining(counter, sample.count()));
+      } else if (sample.purpose() == Next.Purpose.CANDIDATES) {
+        samples.addAll(strategy.best(counter, wanted));
         addKept(samples, strategy);
-      } else if (untried.isPresent()) {
-        int left = (int) untried.get().untried().stream().limit(count).count();
-        samples.addAll(untried.get().from(strategy, counter, left - given.size()));
-      } else if (count - given.size() == 1 && !running.isEmpty()) {
+      } else if (guidance.untried().isPresent()) {
+        UntriedProposals proposals = guidance.untried().get();
+        int left = (int) proposals.untried().stream().limit(sample.count()).count();
+        samples.addAll(proposals.from(strategy, counter, left - samples.size()));
+      } else if (wanted == 1 && !running.isEmpty()) {
         samples.add(
             strategy.propose(
                 counter, new Explorer.Context(running, one -> !running.contains(one))));
       } else {
-        samples.addAll(strategy.propose(counter, count - given.size()));
+        samples.addAll(strategy.propose(counter, wanted));
       }
       return samples;
     }
@@ -75,10 +63,10 @@ public sealed interface ControllerAction<W> {
     /** Puts each kept trial that is missing in the place of one of the strategy's last samples. */
     private void addKept(List<SampledArchitecture> samples, SearchStrategy strategy) {
       List<Architecture> drawn = samples.stream().map(SampledArchitecture::architecture).toList();
-      List<Architecture> missing = new ArrayList<>(kept);
+      List<Architecture> missing = new ArrayList<>(guidance.kept());
       missing.removeAll(drawn);
-      for (int at = drawn.size() - 1; at >= given.size() && !missing.isEmpty(); at--) {
-        if (!kept.contains(drawn.get(at)) || drawn.indexOf(drawn.get(at)) < at) {
+      for (int at = drawn.size() - 1; at >= guidance.given().size() && !missing.isEmpty(); at--) {
+        if (!guidance.kept().contains(drawn.get(at)) || drawn.indexOf(drawn.get(at)) < at) {
           samples.set(at, strategy.describe(missing.remove(0)));
         }
       }

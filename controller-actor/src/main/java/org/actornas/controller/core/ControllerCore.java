@@ -126,9 +126,9 @@ public final class ControllerCore<W> {
             settings.leases().team(),
             settings.search(),
             settings.subject().finalsRules().sizes(),
-            log.ofScaling());
+            log.logger());
     this.progressLog = new ProgressLog(now);
-    this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), scaling, log.ofLeases(), now);
+    this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), scaling, log.logger(), now);
     this.health = new SearchHealth(log, settings.subject().guessing(), rules.ifDiverged());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(schedule.phase(), effort.nanos(), now);
@@ -714,7 +714,8 @@ public final class ControllerCore<W> {
     Standing standing = schedule.standing();
     log.epochFinished(epoch, took);
     health.epochEnded(epoch);
-    scaling.epochEnded(epoch.epoch());
+    scaling.advice().limit().ifPresent(limit -> log.epochLimited(epoch.epoch(), limit));
+    scaling.epochEnded();
     happened(new SearchEvent.EpochEnded());
     actions.add(
         new ControllerAction.RecordEpoch<>(

@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.lease.LeaseLog;
 import org.actornas.controller.scaling.Advice;
-import org.actornas.controller.scaling.ScalingLog;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchProgress;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.StaleStep;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
@@ -59,12 +58,8 @@ public final class SearchLog {
     event.log(logger.get(), values);
   }
 
-  LeaseLog ofLeases() {
-    return new LeaseLog(logger);
-  }
-
-  ScalingLog ofScaling() {
-    return new ScalingLog(logger);
+  Supplier<Logger> logger() {
+    return logger;
   }
 
   ScheduleLog ofSchedule() {
@@ -209,15 +204,23 @@ public final class SearchLog {
           LogEvent.POLICY_UPDATED,
           state.epoch(),
           step,
-          state.policyVersion(),
+          state.policy().version(),
           update.policyGradientLoss(),
           update.reconstructionLoss().isPresent()
               ? update.reconstructionLoss().getAsDouble()
               : "none",
           update.meanEntropy(),
-          state.baseline().value(),
+          state.policy().baseline().value(),
           update.gradientNorm());
     }
+  }
+
+  void epochLimited(int epoch, Limit limit) {
+    log(
+        LogEvent.EPOCH_LIMITED,
+        epoch,
+        limit.cause().label(),
+        roundedToFourDigits(limit.computing()));
   }
 
   void searchDiverged(EpochSummary epoch, OptionalDouble guessing, Remedy remedy) {

@@ -27,15 +27,7 @@ final class StrategyRequests<W> {
   ControllerAction<W> open(Next next, SearchSchedule schedule) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
-      Next.Guidance guidance = schedule.loop().guidance(sample);
-      return new ControllerAction.Draw<>(
-          sample.firstCounter(),
-          sample.count(),
-          sample.purpose(),
-          guidance.given(),
-          guidance.running(),
-          guidance.untried(),
-          guidance.kept());
+      return new ControllerAction.Draw<>(sample, schedule.loop().guidance(sample));
     } else if (next instanceof Next.Preparation preparation) {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.WorkerDescription;
+import org.slf4j.Logger;
 
 /**
  * Tells a broken worker from a task that fails everywhere, by repeating the task on another node. A
@@ -37,7 +39,7 @@ final class FaultyWorkerDetector {
   private static final Duration NEW_TASK = Duration.ofSeconds(2);
 
   private final Supplier<Set<String>> present;
-  private final LeaseLog log;
+  private final Supplier<Logger> log;
   private final Map<String, Conduct> conducts = new HashMap<>();
 
   /** The nodes on which each open task has failed. */
@@ -63,7 +65,7 @@ final class FaultyWorkerDetector {
   /**
    * @param present returns the ids of the search's workers
    */
-  FaultyWorkerDetector(Supplier<Set<String>> present, LeaseLog log) {
+  FaultyWorkerDetector(Supplier<Set<String>> present, Supplier<Logger> log) {
     this.present = present;
     this.log = log;
   }
@@ -106,7 +108,7 @@ final class FaultyWorkerDetector {
 
   void succeeded(long task, String worker, long now) {
     if (!conduct(worker).isTrusted()) {
-      log.workerRecovered(worker);
+      LogEvent.WORKER_RECOVERED.log(log.get(), worker);
     }
     conducts.remove(worker);
     conduct(worker).hasSucceeded = true;
@@ -130,7 +132,7 @@ final class FaultyWorkerDetector {
   }
 
   private void setAside(String worker, Conduct conduct, long now) {
-    log.workerSetAside(worker, conduct.pause, conduct.reason);
+    LogEvent.WORKER_SET_ASIDE.log(log.get(), worker, conduct.pause.toSeconds(), conduct.reason);
     conduct.probation = now + conduct.pause.toNanos();
     conduct.pause = Collections.min(List.of(conduct.pause.multipliedBy(2), LONGEST_PAUSE));
   }

@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Work;
+import org.slf4j.Logger;
 
 /**
  * Decides for a {@link LeaseDesk} which workers get which task. Times are nanoseconds from a
@@ -40,7 +43,7 @@ final class Grants<W> {
   private final Placement placement;
   private final Workers<W> workers;
   private final FaultyWorkerDetector faults;
-  private final LeaseLog log;
+  private final Supplier<Logger> log;
 
   private final Map<String, Set<Lease.LeaseId>> overtaken = new HashMap<>();
 
@@ -57,7 +60,7 @@ final class Grants<W> {
       Placement placement,
       Workers<W> workers,
       FaultyWorkerDetector faults,
-      LeaseLog log) {
+      Supplier<Logger> log) {
     long timeout = rules.leaseTimeout().toNanos();
     this.leases = new Leases(term, timeout, rules.maxAttempts(), this::mayTake);
     this.assistants = new Assistants(timeout);
@@ -143,7 +146,8 @@ final class Grants<W> {
         .findFirst()
         .ifPresent(
             worker -> {
-              log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
+              Lease.LeaseId lost = leases.giveBack(held.id(), held.worker()).orElseThrow().id();
+              LogEvent.LEASE_OVERTAKEN.log(log.get(), lost.taskId(), lost.attempt(), held.worker());
               workers.taskLost(held.worker(), held.task().id());
               placement.overtaken(held.task(), granting);
               overtaken.computeIfAbsent(held.worker(), any -> new HashSet<>()).add(held.id());
@@ -285,7 +289,15 @@ final class Grants<W> {
               leased.task().policyVersion(),
               search.weightsVersion());
       search.tell(all.get(part).ref, new WorkerProtocol.LeaseGranted(lease));
-      log.leaseGranted(leased, ids.get(part));
+      logGrant(leased.task(), leased.id().attempt(), ids.get(part));
+    }
+  }
+
+  private void logGrant(Task task, int attempt, String worker) {
+    LogEvent.LEASE_GRANTED.log(
+        log.get(), task.id(), attempt, worker, task.kind(), task.architectures().size());
+    if (attempt > 1) {
+      LogEvent.LEASE_REISSUED.log(log.get(), task.id(), attempt, worker);
     }
   }
 }

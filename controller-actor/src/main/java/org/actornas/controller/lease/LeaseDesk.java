@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.WorkerDescription;
+import org.slf4j.Logger;
 
 /**
  * Leases tasks to workers. The desk tracks the workers, answers their requests, revokes expired
@@ -64,7 +67,7 @@ public final class LeaseDesk<W> {
   private final Rules rules;
   private final Search<W> search;
   private final Placement placement;
-  private final LeaseLog log;
+  private final Supplier<Logger> log;
   private final Leases leases;
   private final Workers<W> workers = new Workers<>();
   private final FaultyWorkerDetector faults;
@@ -86,7 +89,12 @@ public final class LeaseDesk<W> {
    *     rejected
    */
   public LeaseDesk(
-      Rules rules, long term, Search<W> search, Placement placement, LeaseLog log, long now) {
+      Rules rules,
+      long term,
+      Search<W> search,
+      Placement placement,
+      Supplier<Logger> log,
+      long now) {
     this.rules = rules;
     this.placement = placement;
     this.search = search;
@@ -128,7 +136,7 @@ public final class LeaseDesk<W> {
           "its corpus has hash %s, the search's has %s"
               .formatted(worker.corpusHash(), rules.corpusHash());
       failed("worker %s was rejected: %s".formatted(id, reason), now);
-      log.workerRejected(id, reason);
+      LogEvent.WORKER_REFUSED.log(log.get(), id, reason);
       search.tell(ref, new WorkerProtocol.WorkerRejected(reason));
       return false;
     }
@@ -141,7 +149,7 @@ public final class LeaseDesk<W> {
     boolean isNew = workers.find(id).isEmpty();
     if (isNew) {
       workers.join(new Workers.Entry<>(worker, ref));
-      log.workerJoined(worker);
+      LogEvent.WORKER_JOINED.log(log.get(), id, worker.device());
       faults.joined(id, now);
     }
     // Revoke the worker's other leases, because it never received them or has abandoned them.
@@ -241,7 +249,8 @@ public final class LeaseDesk<W> {
     }
     Leases.Completion completion = leases.complete(lease, outcome);
     if (completion instanceof Leases.Completion.Rejected rejected) {
-      log.resultRejected(lease, workerId, rejected.reason());
+      LogEvent.RESULT_REFUSED.log(
+          log.get(), lease.taskId(), lease.attempt(), workerId, rejected.reason());
       return Optional.empty();
     }
     workers.taskDone(workerId);
@@ -303,7 +312,7 @@ public final class LeaseDesk<W> {
         .filter(any -> !closed)
         .ifPresent(seat -> breakUp(seat, true, "the worker is gone", now));
     List<Leases.Lost> lost = closed ? List.of() : leases.workerLost(workerId, Optional.empty());
-    log.workerLeft(workerId, lost.size());
+    LogEvent.WORKER_LEFT.log(log.get(), workerId, lost.size());
     lost(lost, "the worker is gone", now);
   }
 
@@ -374,7 +383,8 @@ public final class LeaseDesk<W> {
   }
 
   private void lost(Leases.Lost lost, String reason, long now) {
-    log.leaseLost(lost, reason);
+    LogEvent.LEASE_LOST.log(
+        log.get(), lost.id().taskId(), lost.id().attempt(), lost.worker(), reason);
     workers.taskLost(lost.worker(), lost.id().taskId());
     placement.lost(lost.task());
     assistants.release(lost.task()).forEach(seat -> revoke(seat.worker(), seat.lease()));

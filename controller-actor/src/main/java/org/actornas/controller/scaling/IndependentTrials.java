@@ -1,5 +1,6 @@
 package org.actornas.controller.scaling;
 
+
 import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.schedule.ProgramTrials;
@@ -11,13 +12,12 @@ import org.actornas.protocol.work.Work;
 /** Lets each worker run one trial at a time. No worker waits for another one. */
 final class IndependentTrials implements Scaling {
   private final ProgramTrials schedule;
-  private final ScalingLog log;
+
   private final TimeUse time = new TimeUse();
   private int workers;
 
-  IndependentTrials(ProgramTrials schedule, ScalingLog log) {
+  IndependentTrials(ProgramTrials schedule) {
     this.schedule = schedule;
-    this.log = log;
   }
 
   @Override
@@ -59,8 +59,8 @@ final class IndependentTrials implements Scaling {
   }
 
   @Override
-  public void epochEnded(int epoch) {
-    advice().limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+  public void epochEnded() {
+
     time.epochEnded();
   }
 }

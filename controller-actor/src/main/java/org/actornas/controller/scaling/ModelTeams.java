@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.task.Task;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.Work;
+import org.slf4j.Logger;
 
 /**
  * Forms the teams that train the models of the final stage, and says when a team should change. On
@@ -26,7 +29,7 @@ final class ModelTeams {
   private static final double WORTHWHILE = 0.1;
 
   private final Team team;
-  private final ScalingLog log;
+  private final Supplier<Logger> log;
   private final TeamLimit limit = new TeamLimit();
   private final TeamSpeeds speeds = new TeamSpeeds();
   private final Map<Long, Start> running = new HashMap<>();
@@ -35,7 +38,7 @@ final class ModelTeams {
 
   private record Start(Task.ModelTraining task, int workers, int period, long time) {}
 
-  ModelTeams(Team team, ScalingLog log) {
+  ModelTeams(Team team, Supplier<Logger> log) {
     this.team = team;
     this.log = log;
     this.loggedGradients = team.perModel().averagesGradients();
@@ -76,8 +79,18 @@ final class ModelTeams {
   void suspect(String worker, double slowness, long now) {
     if (team.isElastic()) {
       speeds.suspect(worker, slowness, now);
-      log.workerSlow(worker, slowness, true);
+      logSlow(worker, slowness);
     }
+  }
+
+  private void logSlow(String worker, double slowness) {
+    LogEvent.WORKER_SLOW.log(
+        log.get(),
+        worker,
+        Math.rint(10 * slowness) / 10,
+        team.isElastic()
+            ? "it sits out, and is tried again later"
+            : "the others wait for it, so that the search can be repeated");
   }
 
   /**
@@ -90,14 +103,14 @@ final class ModelTeams {
     running.put(task.id(), new Start(task, workers, period, now));
     if (task.stage() == Phase.FINALS && Math.min(workers, equal) != loggedSize) {
       loggedSize = Math.min(workers, equal);
-      log.teamsResized(loggedSize);
+      LogEvent.TEAMS_RESIZED.log(log.get(), loggedSize);
     }
     if (workers == 1) {
       return List.of(work);
     }
     if (loggedGradients != (period == DataParallel.EVERY_STEP)) {
       loggedGradients = !loggedGradients;
-      log.averagingChanged(period);
+      LogEvent.AVERAGING_CHANGED.log(log.get(), loggedGradients ? "gradients" : "weights", period);
     }
     return IntStream.range(0, workers)
         .<Work>mapToObj(rank -> work.inTeam(new DataParallel(rank, workers, period)))
@@ -116,7 +129,7 @@ final class ModelTeams {
     int period = Objects.requireNonNull(running.get(task.id())).period();
     speeds
         .add(lease, period, equal, worker, tally, now)
-        .ifPresent(slowness -> log.workerSlow(worker, slowness, team.isElastic()));
+        .ifPresent(slowness -> logSlow(worker, slowness));
     int size = lease.workers().size();
     if (hasSlowMember(lease)) {
       return size > 1 || !lease.free().isEmpty();

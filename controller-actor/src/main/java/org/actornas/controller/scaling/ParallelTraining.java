@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.DataParallel;
@@ -20,6 +22,7 @@ import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
+import org.slf4j.Logger;
 
 /**
  * Lets several workers train shared weights and finalists. It forms the rounds of shared training,
@@ -37,7 +40,7 @@ final class ParallelTraining implements Scaling {
   private final Team team;
   private final SearchSettings settings;
   private final SearchSchedule schedule;
-  private final ScalingLog log;
+  private final Supplier<Logger> log;
   private final Round round;
   private final LeaseCosts costs = new LeaseCosts();
   private final TimeUse time = new TimeUse();
@@ -63,7 +66,7 @@ final class ParallelTraining implements Scaling {
       SearchSettings settings,
       TaskSizes sizes,
       SearchSchedule schedule,
-      ScalingLog log) {
+      Supplier<Logger> log) {
     this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
     this.teams = new ModelTeams(team, log);
@@ -101,7 +104,7 @@ final class ParallelTraining implements Scaling {
           .forEach(worker -> teams.suspect(worker, speeds.slowness(worker), observed));
     }
     slowWorkers = (int) present.stream().filter(this::isSlow).count();
-    schedule.progress().learnFrom(stepsPerUpdate());
+    schedule.progress().policy().learnFrom(stepsPerUpdate());
   }
 
   @Override
@@ -269,7 +272,7 @@ final class ParallelTraining implements Scaling {
     int length =
         plan.leaseLength(team.isElastic() ? Math.min(team.sizeWith(trainers), plan.trainers()) : 1);
     if (length != minibatchesPerLease) {
-      log.leasesResized(schedule.epoch(), length);
+      LogEvent.LEASES_RESIZED.log(log.get(), schedule.epoch(), length);
       minibatchesPerLease = length;
     }
     return length;
@@ -423,8 +426,8 @@ final class ParallelTraining implements Scaling {
   }
 
   @Override
-  public void epochEnded(int epoch) {
-    advice().limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+  public void epochEnded() {
+
     time.epochEnded();
     costs.epochEnded();
     double perStep = speeds.evaluating().usual() * settings.controller().architecturesPerStep();

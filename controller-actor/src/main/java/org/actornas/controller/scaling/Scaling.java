@@ -3,6 +3,7 @@ package org.actornas.controller.scaling;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Placement;
 import org.actornas.controller.lease.Team;
@@ -12,6 +13,7 @@ import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.work.StepTally;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
+import org.slf4j.Logger;
 
 /**
  * Lets a search use several workers: places its tasks, says when their results count, and measures
@@ -24,9 +26,9 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
       Team team,
       SearchSettings settings,
       TaskSizes sizes,
-      ScalingLog log) {
+      Supplier<Logger> log) {
     return schedule.loop() instanceof ProgramTrials trials
-        ? new IndependentTrials(trials, log)
+        ? new IndependentTrials(trials)
         : new ParallelTraining(team, settings, sizes, schedule, log);
   }
 
@@ -82,5 +84,5 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
     return 0;
   }
 
-  void epochEnded(int epoch);
+  void epochEnded();
 }

@@ -29,7 +29,8 @@ public final class PolicyProgress {
     this.baseline = Baseline.empty(settings.controller().baselineDecay());
   }
 
-  void learnFrom(int stepsPerUpdate) {
+  /** Sets the number of controller steps that one update learns from. At first it is 1. */
+  public void learnFrom(int stepsPerUpdate) {
     this.stepsPerUpdate = stepsPerUpdate;
   }
 
@@ -48,32 +49,14 @@ public final class PolicyProgress {
     return task;
   }
 
-  /** Whether the policy has learned from every step that was sampled. */
-  boolean isIdle() {
-    return steps.size() == 0;
-  }
-
-  /** The number of steps that have been sampled, and that the policy has yet to learn from. */
-  int lag() {
-    return steps.size();
-  }
-
   /** The steps that have been sampled and belong to no earlier phase. */
   int sampledInPhase() {
     return updatesInPhase + steps.size();
   }
 
-  boolean isOpen(long taskId) {
-    return steps.isOpen(taskId);
-  }
-
-  List<Task.Evaluation> openTasks() {
-    return steps.openTasks();
-  }
-
-  /** Stores the results of a step. Returns the lines to append to the history. */
-  List<Trial> rewarded(int epoch, SearchEvent.RewardAccepted event) {
-    return steps.rewarded(epoch, event);
+  /** The steps that have been sampled, and that the policy has yet to learn from. */
+  ControllerSteps steps() {
+    return steps;
   }
 
   /** Returns the next update if its rewards have arrived. */
@@ -138,12 +121,12 @@ public final class PolicyProgress {
         snapshot.steps(), history, updatesInPhase * settings.controller().architecturesPerStep());
   }
 
-  Baseline baseline() {
+  public Baseline baseline() {
     return baseline;
   }
 
   /** The number of applied updates. */
-  long version() {
+  public long version() {
     return version;
   }
 

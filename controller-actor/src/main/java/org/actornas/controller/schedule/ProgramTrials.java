@@ -169,7 +169,7 @@ public final class ProgramTrials extends SearchLoop {
 
   /** The architecture of each running step. */
   private List<Architecture> runningOnce() {
-    return policy.openTasks().stream().map(task -> task.architectures().get(0)).toList();
+    return policy.steps().openTasks().stream().map(task -> task.architectures().get(0)).toList();
   }
 
   // ---- the budget

@@ -166,7 +166,7 @@ public abstract sealed class SearchLoop implements Stage permits SupernetLoop, P
   abstract boolean isClosed();
 
   final boolean isExhausted() {
-    return isClosed() && policy.isIdle();
+    return isClosed() && policy.steps().size() == 0;
   }
 
   // ---- the state
@@ -184,7 +184,7 @@ public abstract sealed class SearchLoop implements Stage permits SupernetLoop, P
 
   @Override
   public List<? extends Task> openTasks() {
-    return policy.openTasks();
+    return policy.steps().openTasks();
   }
 
   @Override

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.actornas.controller.finals.Derivation;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.Retraining;
-import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -116,8 +115,8 @@ public final class SearchProgress {
    * @param marking changes each trial before it is counted and recorded
    */
   Effects acceptReward(SearchEvent.RewardAccepted event, UnaryOperator<Trial> marking) {
-    require(policy.isOpen(event.taskId()), event);
-    List<Trial> history = policy.rewarded(epoch, event).stream().map(marking).toList();
+    require(policy.steps().isOpen(event.taskId()), event);
+    List<Trial> history = policy.steps().rewarded(epoch, event).stream().map(marking).toList();
     for (Trial line : history) {
       statistics = statistics.evaluated(line, objectives());
       best.add(line);
@@ -160,7 +159,9 @@ public final class SearchProgress {
 
   /** The architectures of the controller steps that have no result yet. */
   List<Architecture> running() {
-    return policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList();
+    return policy.steps().openTasks().stream()
+        .flatMap(task -> task.architectures().stream())
+        .toList();
   }
 
   /** The number of trials that have no result yet. */
@@ -204,7 +205,7 @@ public final class SearchProgress {
 
   /** Returns the part of the next update that can run before the rewards arrive. */
   public Optional<Next.Preparation> preparation() {
-    return reconstructed() == 0 || policy.openTasks().isEmpty()
+    return reconstructed() == 0 || policy.steps().openTasks().isEmpty()
         ? Optional.empty()
         : Optional.of(new Next.Preparation(reconstructed(), policy.updatesInSearch()));
   }
@@ -253,7 +254,7 @@ public final class SearchProgress {
         statistics,
         new EpochSummary.Policy(
             policy.version(),
-            baseline().rewards() == 0 ? Double.NaN : baseline().value(),
+            policy.baseline().rewards() == 0 ? Double.NaN : policy.baseline().value(),
             bufferSize),
         objectives(),
         bestSoFar);
@@ -320,7 +321,7 @@ public final class SearchProgress {
     return settings;
   }
 
-  PolicyProgress policy() {
+  public PolicyProgress policy() {
     return policy;
   }
 
@@ -340,11 +341,6 @@ public final class SearchProgress {
   /** The training tasks that are not done, in the order of planning. */
   public Stream<Task.Training> openTraining() {
     return training.open();
-  }
-
-  /** Sets the number of controller steps that one policy update learns from. At first it is 1. */
-  public void learnFrom(int steps) {
-    policy.learnFrom(steps);
   }
 
   /** The {@link BestTrial} of the controller steps. */
@@ -374,16 +370,8 @@ public final class SearchProgress {
     return hasEpochsLeft() ? epoch - 1 : epoch;
   }
 
-  public Baseline baseline() {
-    return policy.baseline();
-  }
-
   /** The number of entries in the memory buffer. */
   public int bufferSize() {
     return bufferSize;
-  }
-
-  public long policyVersion() {
-    return policy.version();
   }
 }

@@ -162,7 +162,7 @@ final class SharedWeightsSearch extends SupernetLoop {
 
   @Override
   public List<Task> openTasks() {
-    return Stream.<Task>concat(training.open(), policy.openTasks().stream()).toList();
+    return Stream.<Task>concat(training.open(), policy.steps().openTasks().stream()).toList();
   }
 
   @Override

@@ -73,7 +73,7 @@ abstract sealed class SupernetLoop extends SearchLoop
   final boolean stepIsDue() {
     return !isClosed()
         && policy.sampledInPhase() < stepsDue()
-        && policy.lag() <= settings.asynchrony().maxLag();
+        && policy.steps().size() <= settings.asynchrony().maxLag();
   }
 
   /** The number of this epoch's steps that may have been sampled by now. */

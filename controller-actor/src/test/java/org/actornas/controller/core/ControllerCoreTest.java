@@ -879,7 +879,9 @@ class ControllerCoreTest {
       answer(
           () ->
               core.onDrawn(
-                  strategy.propose(draw.firstCounter(), draw.count()), strategy.version(), now));
+                  strategy.propose(draw.sample().firstCounter(), draw.sample().count()),
+                  strategy.version(),
+                  now));
     } else if (action instanceof ControllerAction.Prepare<FakeWorker> prepare) {
       strategy.prepare(prepare.remembered());
     } else if (action instanceof ControllerAction.Learn<FakeWorker> learn) {

@@ -157,7 +157,10 @@ class ProgramSearchTest {
       }
     } else if (action instanceof ControllerAction.Draw<Integer> draw) {
       sampledAfter.add((long) history.size());
-      core.onDrawn(strategy.propose(draw.firstCounter(), draw.count()), strategy.version(), now);
+      core.onDrawn(
+          strategy.propose(draw.sample().firstCounter(), draw.sample().count()),
+          strategy.version(),
+          now);
     } else if (action instanceof ControllerAction.Learn<Integer> learn) {
       core.onLearned(strategy.learn(learn.results(), learn.remembered()), now);
     } else if (action instanceof ControllerAction.RecordHistory<Integer> record) {

@@ -309,7 +309,7 @@ final class TimedTeam {
 
   private static List<SampledArchitecture> drawn(ControllerAction.Draw<String> draw) {
     float[] one = {1};
-    return Cells.cells(draw.firstCounter(), draw.count()).stream()
+    return Cells.cells(draw.sample().firstCounter(), draw.sample().count()).stream()
         .map(cell -> new SampledArchitecture(cell, one, one, one, one, false))
         .toList();
   }

@@ -98,10 +98,8 @@ final class DriftingSearch implements AutoCloseable {
         state.restore(saved, history);
       }
     }
-    List<Architecture> kept =
-        state.loop().guidance(new Next.Sample(Next.Purpose.CANDIDATES, 0, 20)).kept();
-    return new ControllerAction.Draw<>(
-            1_000_000, 20, Next.Purpose.CANDIDATES, List.of(), List.of(), Optional.empty(), kept)
+    Next.Sample sample = new Next.Sample(Next.Purpose.CANDIDATES, 1_000_000, 20);
+    return new ControllerAction.Draw<>(sample, state.loop().guidance(sample))
         .from(strategy).stream().map(SampledArchitecture::architecture).toList();
   }
 
@@ -121,7 +119,7 @@ final class DriftingSearch implements AutoCloseable {
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             Optional.empty(),
             ScheduleLog.NONE);
-    state.progress().learnFrom(stepsPerUpdate);
+    state.progress().policy().learnFrom(stepsPerUpdate);
     return state;
   }
 
@@ -137,7 +135,7 @@ final class DriftingSearch implements AutoCloseable {
       return sample.purpose() == Next.Purpose.TRAINING
           ? new SearchEvent.TrainingSampled(drawn, 3)
           : new SearchEvent.StepSampled(
-              state.progress().policyVersion(), drawn, ones, ones, List.of());
+              state.progress().policy().version(), drawn, ones, ones, List.of());
     } else if (next instanceof Next.Update update) {
       advantages.addAll(update.results().advantages());
       return new SearchEvent.PolicyUpdated(

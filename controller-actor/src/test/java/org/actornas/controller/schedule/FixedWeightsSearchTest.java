@@ -63,7 +63,7 @@ class FixedWeightsSearchTest {
   private Task begin() {
     assertThat(schedule.next(() -> true)).isInstanceOf(Next.Sample.class);
     List<Architecture> drawn = List.of(Architecture.of(history.size()));
-    long version = schedule.progress().policyVersion();
+    long version = schedule.progress().policy().version();
     return schedule
         .apply(new SearchEvent.StepSampled(version, drawn, List.of(1.0), List.of(-1.0), List.of()))
         .tasks()

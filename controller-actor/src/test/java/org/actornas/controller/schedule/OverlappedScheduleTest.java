@@ -148,7 +148,7 @@ class OverlappedScheduleTest {
       assertThat(search.events(SearchEvent.PolicyUpdated.class)).hasSize(STEPS * EPOCHS);
       assertThat(search.events(SearchEvent.StepSampled.class)).hasSize(STEPS * EPOCHS + given);
       assertThat(search.stale).hasSize(given).allMatch(late -> late.staleness() == 3);
-      assertThat(search.state.progress().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
+      assertThat(search.state.progress().policy().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
     }
     assertThat(stale).isPositive();
   }

@@ -44,7 +44,7 @@ class PolicyScheduleTest {
     assertThat(search.asked(Next.Update.class))
         .extracting(Next.Update::counter)
         .containsExactlyElementsOf(range(STEPS * EPOCHS));
-    assertThat(search.state.progress().policyVersion()).isEqualTo(STEPS * EPOCHS);
+    assertThat(search.state.progress().policy().version()).isEqualTo(STEPS * EPOCHS);
   }
 
   @Test
@@ -84,7 +84,8 @@ class PolicyScheduleTest {
 
     assertThat(other.events).isNotEqualTo(one.events);
     assertThat(other.asked(Next.Update.class)).isEqualTo(one.asked(Next.Update.class));
-    assertThat(other.state.progress().baseline()).isEqualTo(one.state.progress().baseline());
+    assertThat(other.state.progress().policy().baseline())
+        .isEqualTo(one.state.progress().policy().baseline());
     assertThat(other.state.best().orElseThrow().architecture())
         .isEqualTo(one.state.best().orElseThrow().architecture());
   }
@@ -100,9 +101,9 @@ class PolicyScheduleTest {
               (search.history.get(first).reward() + search.history.get(first + 1).reward()) / 2);
     }
 
-    assertThat(search.state.progress().baseline().value())
+    assertThat(search.state.progress().policy().baseline().value())
         .isCloseTo(expected.value(), within(1e-12));
-    assertThat(search.state.progress().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
+    assertThat(search.state.progress().policy().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
   }
 
   @Test
@@ -197,9 +198,9 @@ class PolicyScheduleTest {
             1,
             1));
 
-    assertThat(search.state.progress().policyVersion()).isZero();
+    assertThat(search.state.progress().policy().version()).isZero();
     assertThat(search.state.progress().policy().updatesInSearch()).isEqualTo(1);
-    assertThat(search.state.progress().baseline().rewards()).isEqualTo(1);
+    assertThat(search.state.progress().policy().baseline().rewards()).isEqualTo(1);
     assertThat(search.state.next(() -> true)).isInstanceOf(Next.Sample.class);
   }
 

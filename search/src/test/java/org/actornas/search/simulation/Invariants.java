@@ -59,7 +59,7 @@ final class Invariants {
   static void check(SearchPlan plan, Checkpoint saved) {
     SearchSchedule state = plan.restored(saved.search());
     same("restored search", state.snapshot().after(saved.search().effort()), saved.search());
-    same("version of the policy", saved.policyVersion(), state.progress().policyVersion());
+    same("version of the policy", saved.policyVersion(), state.progress().policy().version());
     same("size of the buffer", saved.buffer().entries().size(), state.progress().bufferSize());
     same(
         "recorded epochs",
@@ -106,7 +106,7 @@ final class Invariants {
     same("phase", state.phase(), Phase.DONE);
     same(
         "steps that the policy has learned from",
-        state.progress().baseline().rewards(),
+        state.progress().policy().baseline().rewards(),
         (long) steps);
     same(
         "candidates",

@@ -170,7 +170,8 @@ final class SimulatedCore {
       answer(
           c ->
               c.onDrawn(
-                  SearchPlan.drawn(draw.firstCounter(), draw.count(), policyVersion),
+                  SearchPlan.drawn(
+                      draw.sample().firstCounter(), draw.sample().count(), policyVersion),
                   policyVersion,
                   world.now()));
     } else if (action instanceof ControllerAction.Store<SimulatedWorker> store) {

@@ -244,7 +244,7 @@ final class StepwiseSearch implements AutoCloseable {
       }
     } else if (action instanceof ControllerAction.Draw<String> draw) {
       controller.onDrawn(
-          SearchPlan.drawn(draw.firstCounter(), draw.count(), (long) state()),
+          SearchPlan.drawn(draw.sample().firstCounter(), draw.sample().count(), (long) state()),
           policy.version(),
           ++now);
     } else if (action instanceof ControllerAction.Store<String> store) {

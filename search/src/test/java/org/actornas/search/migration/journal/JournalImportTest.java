@@ -78,7 +78,7 @@ class JournalImportTest {
     var state = parts(run).controllerSettings().newSchedule(ScheduleLog.NONE);
     state.restore(saved.search(), List.of());
     assertThat(state.epoch()).isEqualTo(4);
-    assertThat(state.progress().baseline().value()).isEqualTo(3.603357);
+    assertThat(state.progress().policy().baseline().value()).isEqualTo(3.603357);
   }
 
   @Test
