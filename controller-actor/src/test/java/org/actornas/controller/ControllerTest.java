@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.schedule.SmallSchedule;
@@ -252,7 +252,11 @@ class ControllerTest {
                     ResultRules.USUAL,
                     new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                 new LeaseDesk.Rules(
-                    "corpus-1", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 5),
+                    "corpus-1",
+                    Duration.ofMinutes(1),
+                    SmallParallelism.of(0, 0, false, 1000),
+                    3,
+                    5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),
                 Optional.empty()),
             1,

@@ -1,15 +1,13 @@
 package org.actornas.controller.core;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.controller.strategy.Explorer;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.controller.task.Next;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -33,43 +31,14 @@ public sealed interface ControllerAction<W> {
   record Watch<W>(String workerId, W worker) implements ControllerAction<W> {}
 
   /** Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}. */
-  record Draw<W>(Next.Sample sample, Next.Guidance guidance) implements ControllerAction<W> {
+  record Draw<W>(Next.Sample sample, Guidance guidance) implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
     public List<SampledArchitecture> from(SearchStrategy strategy) {
-      List<SampledArchitecture> samples =
-          new ArrayList<>(guidance.given().stream().map(strategy::describe).toList());
-      long counter = sample.firstCounter() + samples.size();
-      int wanted = sample.count() - samples.size();
-      List<Architecture> running = guidance.running();
-      if (sample.purpose() == Next.Purpose.TRAINING) {
-        samples.addAll(strategy.forTraining(counter, sample.count()));
-      } else if (sample.purpose() == Next.Purpose.CANDIDATES) {
-        samples.addAll(strategy.best(counter, wanted));
-        addKept(samples, strategy);
-      } else if (guidance.untried().isPresent()) {
-        UntriedProposals proposals = guidance.untried().get();
-        int left = (int) proposals.untried().stream().limit(sample.count()).count();
-        samples.addAll(proposals.from(strategy, counter, left - samples.size()));
-      } else if (wanted == 1 && !running.isEmpty()) {
-        samples.add(
-            strategy.propose(
-                counter, new Explorer.Context(running, one -> !running.contains(one))));
-      } else {
-        samples.addAll(strategy.propose(counter, wanted));
-      }
-      return samples;
-    }
-
-    /** Puts each kept trial that is missing in the place of one of the strategy's last samples. */
-    private void addKept(List<SampledArchitecture> samples, SearchStrategy strategy) {
-      List<Architecture> drawn = samples.stream().map(SampledArchitecture::architecture).toList();
-      List<Architecture> missing = new ArrayList<>(guidance.kept());
-      missing.removeAll(drawn);
-      for (int at = drawn.size() - 1; at >= guidance.given().size() && !missing.isEmpty(); at--) {
-        if (!guidance.kept().contains(drawn.get(at)) || drawn.indexOf(drawn.get(at)) < at) {
-          samples.set(at, strategy.describe(missing.remove(0)));
-        }
-      }
+      return switch (sample.purpose()) {
+        case TRAINING -> strategy.forTraining(sample.firstCounter(), sample.count());
+        case STEP, MEMORY -> guidance.proposals(strategy, sample.firstCounter(), sample.count());
+        case CANDIDATES -> guidance.candidates(strategy, sample.firstCounter(), sample.count());
+      };
     }
   }
 

@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Leases;
-import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.Scaling;
@@ -22,6 +21,7 @@ import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
+import org.actornas.controller.team.ModelLease;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -123,7 +123,7 @@ public final class ControllerCore<W> {
     this.scaling =
         Scaling.of(
             schedule,
-            settings.leases().team(),
+            settings.leases().parallelism(),
             settings.search(),
             settings.subject().finalsRules().sizes(),
             log.logger());

@@ -14,6 +14,9 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Task;
+import org.actornas.controller.team.Assistants;
+import org.actornas.controller.team.ModelKeepers;
+import org.actornas.controller.team.ModelLease;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.Lease;
@@ -240,7 +243,7 @@ final class Grants<W> {
    */
   private boolean hasGathered(String worker, Task task) {
     List<Workers.Entry<W>> free = freeFor(task);
-    if (gatheringSince.isEmpty() || (!rules.team().isElastic() && !busy().isEmpty())) {
+    if (gatheringSince.isEmpty() || (!rules.parallelism().isElastic() && !busy().isEmpty())) {
       gatheringSince = OptionalLong.of(granting);
     }
     boolean isLate = granting - gatheringSince.getAsLong() >= gatheringNanos();
@@ -250,7 +253,7 @@ final class Grants<W> {
   }
 
   private long gatheringNanos() {
-    return (rules.team().isElastic() ? GATHERING : rules.leaseTimeout()).toNanos();
+    return (rules.parallelism().isElastic() ? GATHERING : rules.leaseTimeout()).toNanos();
   }
 
   /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */

@@ -9,6 +9,8 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.controller.task.Task;
+import org.actornas.controller.team.Assistants;
+import org.actornas.controller.team.ModelLease;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
@@ -32,14 +34,18 @@ public final class LeaseDesk<W> {
    *
    * @param corpusHash the hash of the corpus that every worker must have read
    * @param leaseTimeout how long a lease lasts without being renewed
-   * @param team the workers that train together
+   * @param parallelism how many workers train at once
    * @param maxAttempts the attempt limit. The search fails once a single task has failed this many
    *     times
    * @param stallTimeouts how long the search may go without progress before it fails, as a multiple
    *     of {@code leaseTimeout}
    */
   public record Rules(
-      String corpusHash, Duration leaseTimeout, Team team, int maxAttempts, int stallTimeouts) {}
+      String corpusHash,
+      Duration leaseTimeout,
+      Parallelism parallelism,
+      int maxAttempts,
+      int stallTimeouts) {}
 
   /**
    * The search that the tasks belong to.
@@ -489,8 +495,8 @@ public final class LeaseDesk<W> {
     if (!leases.hasWaitingTraining()) {
       return "no task is due";
     }
-    return rules.team().isFullWith(workerCount() - 1)
-        ? "workers.train-at-once is " + rules.team().limit()
+    return rules.parallelism().isFullWith(workerCount() - 1)
+        ? "workers.train-at-once is " + rules.parallelism().limit()
         : "it waits for the next round";
   }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * How long leases may get.
  *
- * @param longest the most minibatches that a lease of an elastic team may grow to
+ * @param longest the most minibatches that a lease of an elastic round may grow to
  * @param time the usual limit on a lease of the final stage; 0 if leases do not follow times
  * @param longestAlone the most minibatches in a single worker's lease of shared training, if they
  *     do

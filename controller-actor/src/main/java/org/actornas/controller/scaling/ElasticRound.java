@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 
@@ -22,7 +22,7 @@ final class ElasticRound implements Round {
   /** The round gives up on a lease that takes this many times as long as the round should. */
   static final double PATIENCE = 1.5;
 
-  private final Team team;
+  private final Parallelism parallelism;
   private final Paces paces;
   private final LongSupplier openTasks;
   private final IntSupplier paying;
@@ -51,16 +51,16 @@ final class ElasticRound implements Round {
    * @param openTasks returns the number of training tasks that are not merged yet
    * @param paying returns the most leases that pay in a round
    */
-  ElasticRound(Team team, Paces paces, LongSupplier openTasks, IntSupplier paying) {
+  ElasticRound(Parallelism parallelism, Paces paces, LongSupplier openTasks, IntSupplier paying) {
     this.paying = paying;
-    this.team = team;
+    this.parallelism = parallelism;
     this.paces = paces;
     this.openTasks = openTasks;
   }
 
   @Override
   public boolean admits(String worker, Task task, long now) {
-    if (team.isFullWith(running.size() + finished.size() + late.size())
+    if (parallelism.isFullWith(running.size() + finished.size() + late.size())
         || running.size() + finished.size() >= paying.getAsInt()
         || has(running, worker)
         || has(late, worker)) {

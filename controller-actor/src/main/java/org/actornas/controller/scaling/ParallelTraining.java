@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.actornas.controller.finals.StagesLeft;
-import org.actornas.controller.lease.ModelLease;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
+import org.actornas.controller.team.ModelLease;
+import org.actornas.controller.team.ModelTeams;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.trial.Phase;
@@ -37,7 +38,7 @@ final class ParallelTraining implements Scaling {
    */
   private static final int SHORTEST_RANKED = 150;
 
-  private final Team team;
+  private final Parallelism parallelism;
   private final SearchSettings settings;
   private final SearchSchedule schedule;
   private final Supplier<Logger> log;
@@ -62,21 +63,25 @@ final class ParallelTraining implements Scaling {
   private int minibatchesPerLease;
 
   ParallelTraining(
-      Team team,
+      Parallelism parallelism,
       SearchSettings settings,
       TaskSizes sizes,
       SearchSchedule schedule,
       Supplier<Logger> log) {
     this.closing = new ClosingTime(sizes, speeds, costs);
-    this.team = team;
-    this.teams = new ModelTeams(team, log);
-    this.times = new LeaseTimes(team.lengths());
+    this.parallelism = parallelism;
+    this.teams = new ModelTeams(parallelism.teams(), parallelism.isElastic(), log);
+    this.times = new LeaseTimes(parallelism.lengths());
     this.settings = settings;
     this.schedule = schedule;
     this.log = log;
-    this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
+    this.plan = new PhasePlan(parallelism, settings, Optional.empty(), 0);
     this.round =
-        Round.of(team, speeds.training(), schedule.progress()::openTraining, () -> plan.trainers());
+        Round.of(
+            parallelism,
+            speeds.training(),
+            schedule.progress()::openTraining,
+            () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
     schedule
         .finals()
@@ -117,7 +122,8 @@ final class ParallelTraining implements Scaling {
   }
 
   private int stepsPerUpdate() {
-    return settings.stepsPerUpdate(team.sizeWith(Math.min(fastWorkers(), plan.evaluators())));
+    return settings.stepsPerUpdate(
+        parallelism.sizeWith(Math.min(fastWorkers(), plan.evaluators())));
   }
 
   /** The most workers that speed up any phase of an epoch. */
@@ -125,22 +131,22 @@ final class ParallelTraining implements Scaling {
     long steps =
         settings.asynchrony().isOverlapped()
             ? PhasePlan.MOST
-            : (long) settings.stepsPerUpdate(team.sizeWith(PhasePlan.MOST))
+            : (long) settings.stepsPerUpdate(parallelism.sizeWith(PhasePlan.MOST))
                 + settings.asynchrony().maxLag();
     int tasks = (settings.shared().minibatches() - 1) / settings.shared().minibatchesPerLease() + 1;
     return (int)
         Math.max(
             Math.min(plan.evaluators(), steps),
-            Math.min(plan.trainers(), team.sizeWith(Math.min(tasks, PhasePlan.MOST))));
+            Math.min(plan.trainers(), parallelism.sizeWith(Math.min(tasks, PhasePlan.MOST))));
   }
 
   private boolean movesSlowly() {
-    return costs.usual().map(LeaseCosts.Cost::movesSlowly).orElse(team.hasLargeWeights());
+    return costs.usual().map(LeaseCosts.Cost::movesSlowly).orElse(parallelism.hasLargeWeights());
   }
 
   /** Whether a worker would only slow the search down, because it lacks the weights. */
   private boolean isSpare(String worker) {
-    return team.isElastic()
+    return parallelism.isElastic()
         && schedule.phase().compareTo(Phase.DERIVATION) <= 0
         && movesSlowly()
         && !speeds.hasRoomFor(worker, Math.max(2, usefulInEpoch()));
@@ -150,7 +156,7 @@ final class ParallelTraining implements Scaling {
   public boolean holdsBack(String worker, int waiting) {
     return isSpare(worker)
         || (teams.isSlow(worker) && slowWorkers < workers && waiting <= fastWorkers())
-        || (team.isElastic()
+        || (parallelism.isElastic()
             && schedule.phase() == Phase.CONTROLLER
             && speeds.wouldDelay(worker, waiting));
   }
@@ -161,7 +167,7 @@ final class ParallelTraining implements Scaling {
     if (isSpare(worker) || isSlow(worker)) {
       return Double.MAX_VALUE;
     }
-    if (team.isElastic() && movesSlowly() && !speeds.has(worker)) {
+    if (parallelism.isElastic() && movesSlowly() && !speeds.has(worker)) {
       return Double.MAX_VALUE / 2;
     }
     return forTraining ? speeds.training().of(worker) : 0;
@@ -169,7 +175,7 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public OptionalLong due(Task task) {
-    return team.isElastic()
+    return parallelism.isElastic()
         ? speeds.due(task, costs.usual().map(LeaseCosts.Cost::transfer).orElse(0.0))
         : OptionalLong.empty();
   }
@@ -177,7 +183,7 @@ final class ParallelTraining implements Scaling {
   /** The finals measure anew, because a worker may have been slow only for a while. */
   @Override
   public boolean isSlow(String worker) {
-    return team.isElastic()
+    return parallelism.isElastic()
         && (schedule.phase() == Phase.FINALS ? teams.isSlow(worker) : speeds.isSlow(worker));
   }
 
@@ -189,13 +195,16 @@ final class ParallelTraining implements Scaling {
     return hasEqualTeams()
         ? equalParts()
         : plan.perModel(
-            teams.mostWithSpare(task, fastWorkers(), Math.max(1, schedule.openTasks().size())),
+            teams.mostWithSpare(
+                task,
+                parallelism.sizeWith(fastWorkers()),
+                Math.max(1, schedule.openTasks().size())),
             period());
   }
 
   /** Rivals must train alike. On one machine, the teams decide the result. */
   private boolean hasEqualTeams() {
-    return !team.isElastic() || isRanking();
+    return !parallelism.isElastic() || isRanking();
   }
 
   private boolean isRanking() {
@@ -207,7 +216,7 @@ final class ParallelTraining implements Scaling {
   }
 
   private int partsAmong(int available, int models) {
-    return plan.perModel(teams.most(available, models), period());
+    return plan.perModel(teams.most(parallelism.sizeWith(available), models), period());
   }
 
   private int teamPeriod() {
@@ -215,14 +224,14 @@ final class ParallelTraining implements Scaling {
   }
 
   private int period() {
-    if (team.perModel().period() > 0) {
-      return Math.max(DataParallel.SHORTEST_PERIOD, team.perModel().period());
+    if (parallelism.teams().period() > 0) {
+      return Math.max(DataParallel.SHORTEST_PERIOD, parallelism.teams().period());
     }
     return Math.max(
         DataParallel.SHORTEST_PERIOD,
         Math.min(
             minibatchesPerLease,
-            Math.max(team.lengths().longest(), settings.shared().minibatchesPerLease())));
+            Math.max(parallelism.lengths().longest(), settings.shared().minibatchesPerLease())));
   }
 
   @Override
@@ -244,7 +253,8 @@ final class ParallelTraining implements Scaling {
     }
     // A lease outside a round would make each worker that is about to join pull all weights.
     int size = Math.max(workers, expected);
-    return List.of(schedule.workFor(task, team.usesRoundsWith(size), team.compressesWith(size)));
+    return List.of(
+        schedule.workFor(task, parallelism.usesRoundsWith(size), parallelism.compressesWith(size)));
   }
 
   @Override
@@ -270,7 +280,10 @@ final class ParallelTraining implements Scaling {
   public int planLeases() {
     int trainers = costs.usual().isEmpty() ? Math.max(fastWorkers(), expected) : fastWorkers();
     int length =
-        plan.leaseLength(team.isElastic() ? Math.min(team.sizeWith(trainers), plan.trainers()) : 1);
+        plan.leaseLength(
+            parallelism.isElastic()
+                ? Math.min(parallelism.sizeWith(trainers), plan.trainers())
+                : 1);
     if (length != minibatchesPerLease) {
       LogEvent.LEASES_RESIZED.log(log.get(), schedule.epoch(), length);
       minibatchesPerLease = length;
@@ -283,7 +296,7 @@ final class ParallelTraining implements Scaling {
     List<TaskResult> results = round.endIfOver(now);
     if (!results.isEmpty()) {
       costs.roundEnded();
-      plan = new PhasePlan(team, settings, costs.usual(), plan.perStep());
+      plan = new PhasePlan(parallelism, settings, costs.usual(), plan.perStep());
     }
     return results;
   }
@@ -309,7 +322,7 @@ final class ParallelTraining implements Scaling {
       return List.of();
     }
     // The training of a model is too expensive to repeat, so its result never waits.
-    if (team.isElastic()
+    if (parallelism.isElastic()
         || settings.asynchrony().isOverlapped()
         || task instanceof Task.ModelTraining) {
       return List.of(result);
@@ -348,11 +361,11 @@ final class ParallelTraining implements Scaling {
     if (schedule.phase() == Phase.FINALS && slowWorkers > 0) {
       return Limit.Cause.SLOWEST_WORKER;
     }
-    if (team.isFullWith(workers - 1) && schedule.progress().hasEpochsLeft()) {
+    if (parallelism.isFullWith(workers - 1) && schedule.progress().hasEpochsLeft()) {
 
       return Limit.Cause.TRAIN_AT_ONCE;
     }
-    if (team.isElastic() && workers > (trains ? plan.trainers() : plan.evaluators())) {
+    if (parallelism.isElastic() && workers > (trains ? plan.trainers() : plan.evaluators())) {
       return Limit.Cause.TRANSFER;
     }
     long atATime =
@@ -395,7 +408,7 @@ final class ParallelTraining implements Scaling {
   @Override
   public Advice advice() {
     boolean isInEpoch = schedule.progress().hasEpochsLeft();
-    if (team.isFullWith(workers) && isInEpoch) {
+    if (parallelism.isFullWith(workers) && isInEpoch) {
       return time.advice(Math.min(workers, mostWorkers()), Limit.Cause.TRAIN_AT_ONCE);
     }
     boolean movesTooMuch = isInEpoch && workers >= Math.max(plan.trainers(), plan.evaluators());
@@ -415,8 +428,8 @@ final class ParallelTraining implements Scaling {
       return false;
     }
     return isLong
-        || (team.isElastic() && changesTeam)
-        || ((team.isElastic() || team.lengths().followTime())
+        || (parallelism.isElastic() && changesTeam)
+        || ((parallelism.isElastic() || parallelism.lengths().followTime())
             && schedule.finals().isOverdue(lease.task(), tally.minibatches()));
   }
 
@@ -431,7 +444,7 @@ final class ParallelTraining implements Scaling {
     time.epochEnded();
     costs.epochEnded();
     double perStep = speeds.evaluating().usual() * settings.controller().architecturesPerStep();
-    plan = new PhasePlan(team, settings, costs.usual(), perStep);
+    plan = new PhasePlan(parallelism, settings, costs.usual(), perStep);
     speeds.epochEnded(Math.max(2, usefulInEpoch()));
   }
 }

@@ -2,7 +2,7 @@ package org.actornas.controller.scaling;
 
 import java.util.Optional;
 import org.actornas.controller.lease.LeaseLengths;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -15,7 +15,10 @@ import org.actornas.runs.plan.SearchSettings;
  * @param perStep the time to evaluate a controller step; 0 until it is measured
  */
 record PhasePlan(
-    Team team, SearchSettings settings, Optional<LeaseCosts.Cost> cost, double perStep) {
+    Parallelism parallelism,
+    SearchSettings settings,
+    Optional<LeaseCosts.Cost> cost,
+    double perStep) {
   /** The most workers that a search asks for. */
   static final int MOST = 1024;
 
@@ -40,7 +43,7 @@ record PhasePlan(
    */
   int trainers() {
     int minibatches = settings.shared().minibatches();
-    int leases = Math.min(MOST, (minibatches - 1) / team.lengths().longest() + 1);
+    int leases = Math.min(MOST, (minibatches - 1) / parallelism.lengths().longest() + 1);
     return cost.map(usual -> Math.max(leases, paying(minibatches * usual.perMinibatch(), usual)))
         .orElseGet(this::unmeasured);
   }
@@ -61,12 +64,12 @@ record PhasePlan(
   }
 
   private int unmeasured() {
-    return team.hasLargeWeights() ? AT_FIRST : MOST;
+    return parallelism.hasLargeWeights() ? AT_FIRST : MOST;
   }
 
   /** Two workers always stay, so that one can take over the task of the other. */
   private int paying(double work, LeaseCosts.Cost usual) {
-    return team.isElastic() && usual.movesSlowly()
+    return parallelism.isElastic() && usual.movesSlowly()
         ? (int) Math.max(2, Math.min(MOST, Math.round(Math.sqrt(work / usual.perWorker()))))
         : MOST;
   }
@@ -78,7 +81,7 @@ record PhasePlan(
    */
   int leaseLength(int workers) {
     int shortest = settings.shared().minibatchesPerLease();
-    if (workers == 1 && team.sizeWith(1) == 1 && team.lengths().followTime()) {
+    if (workers == 1 && parallelism.sizeWith(1) == 1 && parallelism.lengths().followTime()) {
       double paying =
           cost.map(usual -> LeaseLengths.STEPS_PER_GAP * usual.transfer() / usual.perMinibatch())
               .orElse(0.0);
@@ -87,7 +90,7 @@ record PhasePlan(
               shortest,
               Math.min(
                   paying,
-                  Math.min(settings.shared().minibatches(), team.lengths().longestAlone())));
+                  Math.min(settings.shared().minibatches(), parallelism.lengths().longestAlone())));
     }
     double wanted =
         cost.map(
@@ -95,14 +98,15 @@ record PhasePlan(
                     usual.movesSlowly()
                         ? COMPUTING_PER_TRANSFER * usual.transfer() / usual.perMinibatch()
                         : 0)
-            .orElse(team.hasLargeWeights() ? Double.POSITIVE_INFINITY : 0);
-    double length = Math.min(wanted, team.lengths().longest());
+            .orElse(parallelism.hasLargeWeights() ? Double.POSITIVE_INFINITY : 0);
+    double length = Math.min(wanted, parallelism.lengths().longest());
     if (length <= shortest || workers == 1) {
       return shortest;
     }
     double perWorker = (double) settings.shared().minibatches() / workers;
     double fullRounds =
-        Math.max(Math.ceil(perWorker / team.lengths().longest()), Math.rint(perWorker / length));
+        Math.max(
+            Math.ceil(perWorker / parallelism.lengths().longest()), Math.rint(perWorker / length));
     return Math.max(shortest, (int) Math.ceil(perWorker / fullRounds));
   }
 
@@ -113,7 +117,7 @@ record PhasePlan(
    */
   int perModel(int available, int period) {
     LeaseCosts.Cost usual =
-        cost.filter(each -> team.isElastic() && each.movesSlowly()).orElse(null);
+        cost.filter(each -> parallelism.isElastic() && each.movesSlowly()).orElse(null);
     if (usual == null) {
       return available;
     }
@@ -136,7 +140,7 @@ record PhasePlan(
    * round.
    */
   boolean allowsGradients() {
-    return !team.isElastic()
+    return !parallelism.isElastic()
         || cost.stream()
             .allMatch(usual -> usual.transfer() < MOST_STEPS_PER_TRANSFER * usual.perMinibatch());
   }

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 
@@ -16,16 +16,19 @@ import org.actornas.controller.task.TaskResult;
  */
 sealed interface Round permits FixedRound, ElasticRound {
   /**
-   * Returns the first round of a team.
+   * Returns the first round.
    *
    * @param open returns the training tasks that are not merged yet, in the order of planning
    * @param paying returns the most leases that pay in an elastic round
    */
   static Round of(
-      Team team, Paces paces, Supplier<Stream<Task.Training>> open, IntSupplier paying) {
-    return team.isElastic()
-        ? new ElasticRound(team, paces, () -> open.get().count(), paying)
-        : new FixedRound(team.size(), open);
+      Parallelism parallelism,
+      Paces paces,
+      Supplier<Stream<Task.Training>> open,
+      IntSupplier paying) {
+    return parallelism.isElastic()
+        ? new ElasticRound(parallelism, paces, () -> open.get().count(), paying)
+        : new FixedRound(parallelism.size(), open);
   }
 
   /** Whether a worker may begin a task now. */

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.actornas.controller.lease.ModelLease;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.lease.Placement;
-import org.actornas.controller.lease.Team;
 import org.actornas.controller.schedule.ProgramTrials;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.TaskResult;
+import org.actornas.controller.team.ModelLease;
 import org.actornas.protocol.work.StepTally;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
@@ -23,13 +23,13 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
   /** Returns the scaling that suits a schedule. */
   static Scaling of(
       SearchSchedule schedule,
-      Team team,
+      Parallelism parallelism,
       SearchSettings settings,
       TaskSizes sizes,
       Supplier<Logger> log) {
     return schedule.loop() instanceof ProgramTrials trials
         ? new IndependentTrials(trials)
-        : new ParallelTraining(team, settings, sizes, schedule, log);
+        : new ParallelTraining(parallelism, settings, sizes, schedule, log);
   }
 
   /** Notes the number of workers of the nodes that work on the search, or prepare for it. */

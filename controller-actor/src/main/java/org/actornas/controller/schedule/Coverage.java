@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.strategy.UntriedProposals;
-import org.actornas.controller.task.Next;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
@@ -19,7 +19,7 @@ import org.actornas.protocol.work.Report;
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
  * counts as tried as soon as it is sampled. Also knows which starting points are still untried.
  */
-final class Coverage {
+public final class Coverage {
   private final Optional<Distinct> settings;
   private Optional<Untried> untried;
 
@@ -27,7 +27,7 @@ final class Coverage {
   private final Map<Architecture, Report> results = new HashMap<>();
   private List<StartingPoint> waiting;
 
-  Coverage(Optional<Distinct> settings, List<StartingPoint> startWith) {
+  public Coverage(Optional<Distinct> settings, List<StartingPoint> startWith) {
     this.startWith = startWith;
     startWith.forEach(
         point -> point.result().ifPresent(one -> results.putIfAbsent(point.architecture(), one)));
@@ -36,23 +36,23 @@ final class Coverage {
     this.untried = settings.map(distinct -> new Untried(distinct.space()));
   }
 
-  void tried(List<Architecture> architectures) {
+  public void tried(List<Architecture> architectures) {
     untried.ifPresent(left -> architectures.forEach(left::remove));
     waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
   }
 
   /** Whether the next starting point brings its result. */
-  boolean awaitsGivenResults() {
+  public boolean awaitsGivenResults() {
     return !waiting.isEmpty() && waiting.get(0).result().isPresent();
   }
 
   /** The result that the user already has for an architecture, if any. */
-  Optional<Report> givenResult(Architecture architecture) {
+  public Optional<Report> givenResult(Architecture architecture) {
     return Optional.ofNullable(results.get(architecture));
   }
 
   /** The architectures of the next untried starting points. */
-  List<Architecture> startingPoints(int most) {
+  public List<Architecture> startingPoints(int most) {
     return StartingPoint.architecturesOf(waiting, most);
   }
 
@@ -63,7 +63,7 @@ final class Coverage {
    *
    * @param running the architectures of the steps that have no result yet
    */
-  void restore(Objectives objectives, List<Trial> history, List<Architecture> running) {
+  public void restore(Objectives objectives, List<Trial> history, List<Architecture> running) {
     List<Architecture> succeeded =
         history.stream().filter(objectives::succeeded).map(Trial::architecture).toList();
     tried(history.stream().filter(line -> !isOutdated(line)).map(Trial::architecture).toList());
@@ -80,19 +80,19 @@ final class Coverage {
   }
 
   /** Whether the whole search space has been tried. */
-  boolean isComplete() {
+  public boolean isComplete() {
     return untried.filter(Untried::isEmpty).isPresent();
   }
 
   /** The number of architectures that have been tried. */
-  int size() {
+  public int size() {
     return untried.map(Untried::tried).orElse(0);
   }
 
   /** Begins a step with the untried starting points. */
-  Next.Guidance guidance(int count, List<Architecture> running) {
+  public Guidance guidance(int count, List<Architecture> running) {
     List<Architecture> given = startingPoints(count);
-    return new Next.Guidance(
+    return new Guidance(
         given,
         running,
         proposals(Stream.concat(running.stream(), given.stream()).toList()),

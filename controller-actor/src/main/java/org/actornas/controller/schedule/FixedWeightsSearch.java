@@ -1,7 +1,7 @@
 package org.actornas.controller.schedule;
 
-import java.util.List;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
@@ -21,17 +21,17 @@ final class FixedWeightsSearch extends SupernetLoop {
 
   /** The user's architectures are the first trials. They and the best trial are candidates. */
   @Override
-  public Next.Guidance guidance(Next.Sample sample) {
+  public Guidance guidance(Next.Sample sample) {
     return switch (sample.purpose()) {
       case STEP ->
-          Next.Guidance.beginningWith(
+          Guidance.beginningWith(
               subject.named().stream()
                   .skip(sample.firstCounter())
                   .limit(sample.count())
                   .map(StartingPoint::architecture)
                   .toList());
-      case CANDIDATES -> Next.Guidance.keeping(givenCandidates(sample.count()), feasible.best(1));
-      case TRAINING, MEMORY -> Next.Guidance.beginningWith(List.of());
+      case CANDIDATES -> Guidance.keeping(givenCandidates(sample.count()), feasible.best(1));
+      case TRAINING, MEMORY -> Guidance.NONE;
     };
   }
 

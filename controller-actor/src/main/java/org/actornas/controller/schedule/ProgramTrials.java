@@ -3,6 +3,7 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -80,10 +81,10 @@ public final class ProgramTrials extends SearchLoop {
   }
 
   @Override
-  public Next.Guidance guidance(Next.Sample sample) {
+  public Guidance guidance(Next.Sample sample) {
     List<Architecture> running = progress.running();
     if (sample.purpose() != Next.Purpose.STEP || sample.confirmed().isPresent()) {
-      return new Next.Guidance(
+      return new Guidance(
           sample.confirmed().stream().toList(), running, Optional.empty(), List.of());
     }
     return coverage.guidance(sample.count(), running);

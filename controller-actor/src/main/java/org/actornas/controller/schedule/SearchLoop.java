@@ -3,6 +3,7 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -87,7 +88,7 @@ public abstract sealed class SearchLoop implements Stage permits SupernetLoop, P
   abstract boolean stepIsDue();
 
   /** Returns what the strategy must know to answer a request for a sample. */
-  public abstract Next.Guidance guidance(Next.Sample sample);
+  public abstract Guidance guidance(Next.Sample sample);
 
   /** Whether a step or a training is still due, now that the strategy has sampled it. */
   public boolean admits(Next.Sample sample) {

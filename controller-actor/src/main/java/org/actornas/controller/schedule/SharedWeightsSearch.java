@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -150,12 +151,12 @@ final class SharedWeightsSearch extends SupernetLoop {
    * While the weights train, the order of the trials is only a hint, so several get a place.
    */
   @Override
-  public Next.Guidance guidance(Next.Sample sample) {
+  public Guidance guidance(Next.Sample sample) {
     if (sample.purpose() != Next.Purpose.CANDIDATES) {
-      return Next.Guidance.beginningWith(List.of());
+      return Guidance.NONE;
     }
     List<Architecture> given = givenCandidates(sample.count());
-    return Next.Guidance.keeping(given, feasible.best((sample.count() - given.size() + 1) / 2));
+    return Guidance.keeping(given, feasible.best((sample.count() - given.size() + 1) / 2));
   }
 
   // ---- the state

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
@@ -37,11 +38,11 @@ final class ShortTrainings extends SupernetLoop {
 
   /** The trials begin with the user's architectures. */
   @Override
-  public Next.Guidance guidance(Next.Sample sample) {
+  public Guidance guidance(Next.Sample sample) {
     return switch (sample.purpose()) {
       case STEP -> coverage.guidance(sample.count(), progress.running());
-      case CANDIDATES -> Next.Guidance.beginningWith(bestTrained());
-      case TRAINING, MEMORY -> Next.Guidance.beginningWith(List.of());
+      case CANDIDATES -> Guidance.beginningWith(bestTrained());
+      case TRAINING, MEMORY -> Guidance.NONE;
     };
   }
 

@@ -1,9 +1,7 @@
 package org.actornas.controller.task;
 
-import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.results.EpochSummary;
 
@@ -22,28 +20,6 @@ public sealed interface Next {
       implements Next {
     public Sample(Purpose purpose, long firstCounter, int count) {
       this(purpose, firstCounter, count, Optional.empty());
-    }
-  }
-
-  /**
-   * What a {@link Sample} begins with, and what it avoids.
-   *
-   * @param given the first architectures, which the strategy does not choose
-   * @param running the architectures that programs are evaluating
-   * @param untried the source of the other architectures; empty if the strategy may repeat itself
-   * @param kept earlier trials that must be among the final candidates
-   */
-  record Guidance(
-      List<Architecture> given,
-      List<Architecture> running,
-      Optional<UntriedProposals> untried,
-      List<Architecture> kept) {
-    public static Guidance beginningWith(List<Architecture> given) {
-      return keeping(given, List.of());
-    }
-
-    public static Guidance keeping(List<Architecture> given, List<Architecture> kept) {
-      return new Guidance(given, List.of(), Optional.empty(), kept);
     }
   }
 

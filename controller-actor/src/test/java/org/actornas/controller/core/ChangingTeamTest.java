@@ -11,7 +11,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.actornas.controller.Cells;
 import org.actornas.controller.lease.LeaseLengths;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
+import org.actornas.controller.team.TeamRules;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Phase;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class ChangingTeamTest {
 
-  private static final long SECOND = TimedTeam.SECOND;
+  private static final long SECOND = TimedWorkers.SECOND;
   private static final WinnerRules WINNER =
       new WinnerRules(
           Cells.cells(0, 1).get(0),
@@ -44,31 +45,31 @@ class ChangingTeamTest {
           Long.MAX_VALUE);
   private static final long TRAINED_BY_THREE = trained(cluster(1, 1, 1));
 
-  private static TimedTeam cluster(double... workers) {
+  private static TimedWorkers cluster(double... workers) {
     return search(0, false, workers);
   }
 
-  private static TimedTeam search(int fixedSize, boolean hasYardstick, double... workers) {
+  private static TimedWorkers search(int fixedSize, boolean hasYardstick, double... workers) {
     return search(WINNER, Duration.ZERO, fixedSize, hasYardstick, workers);
   }
 
-  private static TimedTeam search(
+  private static TimedWorkers search(
       FinalStageRules rules,
       Duration leaseLength,
       int fixedSize,
       boolean hasYardstick,
       double... workers) {
-    TimedTeam team =
-        new TimedTeam(
+    TimedWorkers team =
+        new TimedWorkers(
             1,
-            new Team(
+            new Parallelism(
                 fixedSize,
                 0,
                 true,
                 new LeaseLengths(2, leaseLength, 0),
                 true,
                 0,
-                new Team.PerModel(8, true)),
+                new TeamRules(8, true, 0)),
             OptionalInt.empty(),
             new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
             Schedule.ALTERNATING,
@@ -79,12 +80,12 @@ class ChangingTeamTest {
     return team;
   }
 
-  private static long trained(TimedTeam team) {
+  private static long trained(TimedWorkers team) {
     team.run(100);
     return team.legs.get(team.legs.size() - 1).until();
   }
 
-  private static List<ControllerProtocol.Status> statuses(TimedTeam team, long... seconds) {
+  private static List<ControllerProtocol.Status> statuses(TimedWorkers team, long... seconds) {
     List<ControllerProtocol.Status> all = new ArrayList<>();
     for (long second : seconds) {
       team.after(second * SECOND, () -> all.add(team.core.status(team.now)));
@@ -100,7 +101,7 @@ class ChangingTeamTest {
   @ParameterizedTest
   @CsvSource({"w0, 10", "w3, 10", "w1, 2"})
   void a_slow_worker_leaves_its_team_within_a_few_steps(String worker, int slowness) {
-    TimedTeam team = cluster(1, 1, 1, 1);
+    TimedWorkers team = cluster(1, 1, 1, 1);
     team.after(3000 * SECOND, () -> team.slowDown(worker, slowness));
 
     List<ControllerProtocol.Status> seen = statuses(team, 2999, 3000 + 5L * slowness);
@@ -114,7 +115,7 @@ class ChangingTeamTest {
 
   @Test
   void a_worker_stays_if_it_adds_more_than_it_costs_or_has_paused_once() {
-    TimedTeam team = cluster(1, 1);
+    TimedWorkers team = cluster(1, 1);
     team.after(3000 * SECOND, () -> team.slowDown("w1", 30));
     team.after(3002 * SECOND, () -> team.slowDown("w1", 1.5));
 
@@ -123,7 +124,7 @@ class ChangingTeamTest {
 
   @Test
   void a_worker_that_has_recovered_returns() {
-    TimedTeam team = cluster(1, 1, 1, 1);
+    TimedWorkers team = cluster(1, 1, 1, 1);
     team.after(2000 * SECOND, () -> team.slowDown("w1", 1.6));
     team.after(2100 * SECOND, () -> team.slowDown("w1", 1));
 
@@ -134,7 +135,7 @@ class ChangingTeamTest {
   @ParameterizedTest
   @ValueSource(ints = {3000, 7000, 9000})
   void the_time_holds_if_all_workers_slow_down(int second) {
-    TimedTeam team = cluster(1, 1);
+    TimedWorkers team = cluster(1, 1);
     team.after(second * SECOND, () -> List.of("w0", "w1").forEach(id -> team.slowDown(id, 10)));
 
     assertThat(team.run(100).now).isBetween(9_000 * SECOND, 11_000 * SECOND);
@@ -143,7 +144,7 @@ class ChangingTeamTest {
 
   @Test
   void a_healthy_worker_takes_over_the_model_of_a_slow_one() {
-    TimedTeam team = search(0, true, 1, 1);
+    TimedWorkers team = search(0, true, 1, 1);
     team.after(3000 * SECOND, () -> team.slowDown("w1", 20));
 
     assertThat(idle(statuses(team, 5000).get(0))).containsExactly("w1");
@@ -152,7 +153,7 @@ class ChangingTeamTest {
 
   @Test
   void a_late_worker_need_not_wait_for_the_end_of_a_long_lease() {
-    TimedTeam team = cluster(1);
+    TimedWorkers team = cluster(1);
     team.after(3000 * SECOND, () -> team.join(1));
 
     assertThat(statuses(team, 3005).get(0).workers()).hasSize(2).allMatch(WorkerStatus::busy);
@@ -180,7 +181,7 @@ class ChangingTeamTest {
   void the_time_holds_with_a_baseline_model_and_after_a_contest(
       boolean isWinner, boolean hasYardstick, int workers, int second) {
     double[] speeds = DoubleStream.generate(() -> 1).limit(workers).toArray();
-    TimedTeam team =
+    TimedWorkers team =
         search(isWinner ? WINNER : Variants.NONE, Duration.ofSeconds(100), 0, hasYardstick, speeds);
     team.after(
         second * SECOND,
@@ -198,7 +199,7 @@ class ChangingTeamTest {
   @Test
   void a_third_worker_helps_two_models() {
     FinalStageRules rules = Variants.NONE;
-    TimedTeam three = search(rules, Duration.ZERO, 0, true, 1, 1, 1);
+    TimedWorkers three = search(rules, Duration.ZERO, 0, true, 1, 1, 1);
 
     assertThat(statuses(three, 7000, 8000, 9000)).allMatch(status -> idle(status).isEmpty());
     assertThat((double) trained(three))
@@ -207,7 +208,7 @@ class ChangingTeamTest {
 
   @Test
   void a_lease_of_slow_steps_ends_after_its_time() {
-    TimedTeam team = search(Variants.NONE, Duration.ofSeconds(100), 1, false, 1);
+    TimedWorkers team = search(Variants.NONE, Duration.ofSeconds(100), 1, false, 1);
 
     assertThat(team.run(100).history.stream().filter(line -> line.stage() == Phase.FINALS))
         .hasSizeGreaterThan(80);
@@ -218,7 +219,7 @@ class ChangingTeamTest {
   void a_lease_grows_if_its_model_takes_long_to_save() {
     List<Long> longest = new ArrayList<>();
     for (Duration length : List.of(Duration.ZERO, Duration.ofSeconds(100))) {
-      TimedTeam team = search(Variants.NONE, length, 1, false, 0.1);
+      TimedWorkers team = search(Variants.NONE, length, 1, false, 0.1);
       team.saving = 10 * SECOND;
       longest.add(
           team.run(100).legs.stream()
@@ -235,16 +236,10 @@ class ChangingTeamTest {
   void a_single_workers_shared_leases_grow_only_if_they_follow_the_time() {
     List<Integer> last = new ArrayList<>();
     for (Duration length : List.of(Duration.ZERO, Duration.ofMinutes(1))) {
-      Team alone =
-          new Team(
-              1,
-              0,
-              false,
-              new LeaseLengths(8, length, 1000),
-              false,
-              0,
-              new Team.PerModel(1, false));
-      TimedTeam team = new TimedTeam(alone, OptionalInt.empty(), 1);
+      Parallelism alone =
+          new Parallelism(
+              1, 0, false, new LeaseLengths(8, length, 1000), false, 0, new TeamRules(1, false, 0));
+      TimedWorkers team = new TimedWorkers(alone, OptionalInt.empty(), 1);
       team.transfer = Duration.ofSeconds(2);
       last.add(team.run(2).training.get(team.training.size() - 1).architectures().size());
     }
@@ -254,7 +249,7 @@ class ChangingTeamTest {
 
   @Test
   void a_new_worker_that_cannot_train_spoils_one_lease() {
-    TimedTeam team = cluster(1, 1);
+    TimedWorkers team = cluster(1, 1);
     team.broken.add("other-1");
     team.after(3000 * SECOND, () -> team.join("other-1", 1));
 
@@ -264,7 +259,7 @@ class ChangingTeamTest {
 
   @Test
   void on_one_machine_a_slow_worker_stays_in_its_team() {
-    TimedTeam team = search(2, false, 1, 1);
+    TimedWorkers team = search(2, false, 1, 1);
     team.after(3000 * SECOND, () -> team.slowDown("w1", 3));
 
     assertThat(team.run(100).legs).allMatch(leg -> leg.team().isPresent());
@@ -272,7 +267,7 @@ class ChangingTeamTest {
 
   @Test
   void the_curve_has_the_loss_and_the_speed_of_the_whole_team_every_ten_seconds() {
-    TimedTeam team = cluster(1, 1);
+    TimedWorkers team = cluster(1, 1);
 
     assertThat(statuses(team, 5000).get(0).standing().metrics())
         .contains(new Report.NamedNumber("training_tokens_per_second", 1280));

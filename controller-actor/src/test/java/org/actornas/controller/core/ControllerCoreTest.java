@@ -14,7 +14,7 @@ import java.util.OptionalDouble;
 import org.actornas.controller.Cells;
 import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
@@ -853,7 +853,11 @@ class ControllerCoreTest {
                 ResultRules.advising(Remedy.DIVERGED_SEARCH),
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules(
-                "corpus-1", TIMEOUT, new Team(0, 0, false, 1000), MAX_ATTEMPTS, STALL_TIMEOUTS),
+                "corpus-1",
+                TIMEOUT,
+                SmallParallelism.of(0, 0, false, 1000),
+                MAX_ATTEMPTS,
+                STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),
             Optional.empty()),
         ++term,

@@ -1,6 +1,6 @@
 package org.actornas.controller.core;
 
-import static org.actornas.controller.core.TimedTeam.SECOND;
+import static org.actornas.controller.core.TimedWorkers.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -14,7 +14,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.actornas.controller.Cells;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
+import org.actornas.controller.lease.SmallParallelism;
+import org.actornas.controller.team.TeamRules;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
@@ -34,32 +36,38 @@ class JointFinalsTest {
   private static final Budget TRIALS =
       new Budget(1000, Duration.ZERO, OptionalDouble.empty(), false);
 
-  private static final Team ELASTIC = new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, false));
+  private static final Parallelism ELASTIC =
+      SmallParallelism.of(0, 0, true, 2, true, 0, new TeamRules(8, false, 0));
 
-  private static final Team WITH_GRADIENTS =
-      new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, true));
+  private static final Parallelism WITH_GRADIENTS =
+      SmallParallelism.of(0, 0, true, 2, true, 0, new TeamRules(8, true, 0));
 
-  private static TimedTeam beforeFinals(Team rule, double... workers) {
-    return new TimedTeam(1, rule, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, workers)
+  private static TimedWorkers beforeFinals(Parallelism rule, double... workers) {
+    return new TimedWorkers(1, rule, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, workers)
         .run(1);
   }
 
-  private static List<Integer> parts(TimedTeam team) {
+  private static List<Integer> parts(TimedWorkers team) {
     return team.legs.stream()
         .filter(work -> !work.assists())
         .map(work -> work.team().map(DataParallel::workers).orElse(1))
         .toList();
   }
 
-  private static long duration(TimedTeam team) {
+  private static long duration(TimedWorkers team) {
     long began = team.now;
     return team.run(9).now - began;
   }
 
   @Test
   void a_team_averages_as_often_as_the_user_says() {
-    TimedTeam team =
-        beforeFinals(new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, false, 25)), 1, 1, 1, 1)
+    TimedWorkers team =
+        beforeFinals(
+                SmallParallelism.of(0, 0, true, 2, true, 0, new TeamRules(8, false, 25)),
+                1,
+                1,
+                1,
+                1)
             .run(9);
 
     assertThat(team.legs.stream().flatMap(work -> work.team().stream()).map(DataParallel::period))
@@ -69,8 +77,8 @@ class JointFinalsTest {
 
   @Test
   void the_winner_and_the_yardstick_each_get_half_of_the_workers() {
-    TimedTeam eight = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 1, 1, 1);
-    TimedTeam three = beforeFinals(ELASTIC, 1, 1, 1);
+    TimedWorkers eight = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 1, 1, 1);
+    TimedWorkers three = beforeFinals(ELASTIC, 1, 1, 1);
 
     assertThat(duration(eight)).isLessThan(duration(three) / 2);
     assertThat(parts(eight)).hasSize(6).containsOnly(4);
@@ -82,7 +90,7 @@ class JointFinalsTest {
 
   @Test
   void on_one_machine_the_parts_do_not_depend_on_the_speed_of_the_workers() {
-    Team fixed = new Team(4, 0, true, 2, true, 0, new Team.PerModel(8, false));
+    Parallelism fixed = SmallParallelism.of(4, 0, true, 2, true, 0, new TeamRules(8, false, 0));
 
     assertThat(beforeFinals(fixed, 1, 9, 2, 0.5).run(9).legs)
         .hasSize(12)
@@ -95,7 +103,7 @@ class JointFinalsTest {
     assertThat(
             parts(
                 beforeFinals(
-                        new Team(0, 0, true, 2, true, 0, new Team.PerModel(2, false)),
+                        SmallParallelism.of(0, 0, true, 2, true, 0, new TeamRules(2, false, 0)),
                         1,
                         1,
                         1,
@@ -107,21 +115,25 @@ class JointFinalsTest {
     assertThat(
             parts(
                 beforeFinals(
-                        new Team(1, 1, true, 2, true, 0, new Team.PerModel(8, false)), 1, 1, 1, 1)
+                        SmallParallelism.of(1, 1, true, 2, true, 0, new TeamRules(8, false, 0)),
+                        1,
+                        1,
+                        1,
+                        1)
                     .run(9)))
         .containsOnly(1);
   }
 
   @Test
   void a_slow_worker_takes_no_part() {
-    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 10).run(9);
+    TimedWorkers team = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 10).run(9);
 
     assertThat(parts(team)).as("five workers for two models").containsExactly(2, 2, 3, 2, 2, 3);
   }
 
   @Test
   void a_worker_that_was_slow_only_in_the_epoch_soon_joins_a_team() {
-    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 3);
+    TimedWorkers team = beforeFinals(ELASTIC, 1, 1, 1, 3);
     team.slowDown("w3", 1);
 
     assertThat(parts(team.run(9))).startsWith(1).endsWith(2);
@@ -132,7 +144,7 @@ class JointFinalsTest {
   void the_time_left_includes_the_finals_and_their_teams(int workers) {
     double[] speeds = new double[workers];
     Arrays.fill(speeds, 1);
-    TimedTeam team = beforeFinals(ELASTIC, speeds);
+    TimedWorkers team = beforeFinals(ELASTIC, speeds);
     double estimate = team.core.status(team.now).standing().remainingSeconds();
 
     assertThat(estimate).isCloseTo((double) duration(team) / SECOND, withinPercentage(10));
@@ -140,8 +152,9 @@ class JointFinalsTest {
 
   @Test
   void the_time_left_follows_a_worker_that_is_lost() {
-    TimedTeam team =
-        new TimedTeam(4, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1).run(1);
+    TimedWorkers team =
+        new TimedWorkers(4, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1)
+            .run(1);
     team.kill("w1");
     double estimate = team.core.status(team.now).standing().remainingSeconds();
 
@@ -150,8 +163,8 @@ class JointFinalsTest {
 
   @Test
   void the_advice_and_the_number_of_useful_workers_agree_at_all_times() {
-    TimedTeam team =
-        new TimedTeam(2, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1);
+    TimedWorkers team =
+        new TimedWorkers(2, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1);
     team.policyNanos = 10 * SECOND;
     Set<Boolean> seen = new HashSet<>();
     for (int second = 1; second < 1000; second += 7) {
@@ -176,8 +189,8 @@ class JointFinalsTest {
 
   @Test
   void no_further_worker_is_useful_in_the_last_lease() {
-    TimedTeam team =
-        new TimedTeam(2, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1);
+    TimedWorkers team =
+        new TimedWorkers(2, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1);
     List<Integer> useful = new ArrayList<>();
     for (int second = 1; second < 1000; second++) {
       team.after(
@@ -199,7 +212,7 @@ class JointFinalsTest {
 
   @Test
   void a_paused_search_gives_no_advice_and_no_time() {
-    TimedTeam team = beforeFinals(ELASTIC, 1, 1);
+    TimedWorkers team = beforeFinals(ELASTIC, 1, 1);
     team.transfer = Duration.ofSeconds(1);
     team.core.onPause(team.now);
 
@@ -212,8 +225,8 @@ class JointFinalsTest {
 
   @Test
   void workers_train_alone_if_averaging_would_take_longer_than_it_saves() {
-    TimedTeam team =
-        new TimedTeam(1, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
+    TimedWorkers team =
+        new TimedWorkers(1, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
     team.transfer = Duration.ofSeconds(60);
 
     assertThat(parts(team.run(9))).containsOnly(1);
@@ -221,7 +234,7 @@ class JointFinalsTest {
 
   @Test
   void teams_that_mostly_wait_are_halved() {
-    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1);
+    TimedWorkers team = beforeFinals(ELASTIC, 1, 1, 1, 1);
     team.meetings = Duration.ofSeconds(100);
 
     assertThat(parts(team.run(9))).startsWith(2, 2).endsWith(1, 1);
@@ -230,7 +243,7 @@ class JointFinalsTest {
   @ParameterizedTest
   @ValueSource(strings = {"w0", "w1", "w2", "w3"})
   void if_one_worker_dies_its_teammate_loses_the_lease_and_the_finals_end(String victim) {
-    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1);
+    TimedWorkers team = beforeFinals(ELASTIC, 1, 1, 1, 1);
     team.after(10 * SECOND, () -> team.kill(victim));
 
     team.run(9);
@@ -239,7 +252,7 @@ class JointFinalsTest {
     assertThat(team.core.status().standing().phase()).isEqualTo(Phase.DONE.label());
   }
 
-  private static List<Integer> periods(TimedTeam team) {
+  private static List<Integer> periods(TimedWorkers team) {
     return team.run(9).legs.stream()
         .flatMap(work -> work.team().stream())
         .map(DataParallel::period)
@@ -249,10 +262,10 @@ class JointFinalsTest {
 
   @Test
   void teams_average_their_gradients_as_long_as_the_link_allows_it() {
-    TimedTeam slowed = beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1);
+    TimedWorkers slowed = beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1);
     slowed.meetings = Duration.ofSeconds(100);
-    TimedTeam slow =
-        new TimedTeam(
+    TimedWorkers slow =
+        new TimedWorkers(
             1, WITH_GRADIENTS, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
     slow.transfer = Duration.ofSeconds(3);
 
@@ -264,16 +277,16 @@ class JointFinalsTest {
   }
 
   /** Searches for 10,000 seconds with leases of 100 minibatches, and keeps the shared weights. */
-  private static TimedTeam continuing(long longest) {
+  private static TimedWorkers continuing(long longest) {
     return continuing(longest, 1);
   }
 
   /**
    * @param guess the factor by which the epochs overestimate the time of a minibatch
    */
-  private static TimedTeam continuing(long longest, double guess) {
+  private static TimedWorkers continuing(long longest, double guess) {
     Architecture standard = Cells.cells(0, 1).get(0);
-    return new TimedTeam(
+    return new TimedWorkers(
         99,
         WITH_GRADIENTS,
         OptionalInt.empty(),
@@ -294,7 +307,7 @@ class JointFinalsTest {
 
   @Test
   void a_winner_that_trains_on_ends_in_time_and_takes_in_late_workers() {
-    TimedTeam team = continuing(Long.MAX_VALUE);
+    TimedWorkers team = continuing(Long.MAX_VALUE);
     team.after(3000 * SECOND, () -> team.kill("w1"));
     team.after(9700 * SECOND, () -> IntStream.range(0, 3).forEach(any -> team.join(1)));
 
@@ -305,7 +318,7 @@ class JointFinalsTest {
 
   @Test
   void the_wait_for_a_lost_worker_does_not_shorten_the_rest_of_the_training() {
-    TimedTeam team = continuing(Long.MAX_VALUE);
+    TimedWorkers team = continuing(Long.MAX_VALUE);
     team.after(9000 * SECOND, () -> team.silence("w0"));
     team.after(9400 * SECOND, () -> team.kill("w0"));
 
@@ -320,7 +333,7 @@ class JointFinalsTest {
   @Test
   void a_reserve_trains_only_if_the_winner_diverges() {
     List<Architecture> healthy = models(continuing(700));
-    TimedTeam team = continuing(700);
+    TimedWorkers team = continuing(700);
     team.diverges =
         leg -> !leg.yardstick() && leg.architectures().equals(healthy) && leg.until() > 200;
 
@@ -332,14 +345,14 @@ class JointFinalsTest {
 
   @Test
   void a_reserve_that_has_caught_up_uses_the_rest_of_the_time() {
-    TimedTeam team = continuing(Long.MAX_VALUE);
+    TimedWorkers team = continuing(Long.MAX_VALUE);
     team.diverges = leg -> leg.name().equals(team.legs.get(0).name()) && leg.until() > 7000;
 
     assertThat(models(team)).hasSize(2);
     assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
   }
 
-  private static List<Architecture> models(TimedTeam team) {
+  private static List<Architecture> models(TimedWorkers team) {
     return team.run(100).legs.stream()
         .filter(leg -> !leg.yardstick())
         .map(leg -> leg.architectures().get(0))

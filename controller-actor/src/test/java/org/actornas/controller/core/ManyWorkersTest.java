@@ -1,6 +1,6 @@
 package org.actornas.controller.core;
 
-import static org.actornas.controller.core.TimedTeam.SECOND;
+import static org.actornas.controller.core.TimedWorkers.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
+import org.actornas.controller.lease.SmallParallelism;
+import org.actornas.controller.team.TeamRules;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,26 +21,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An epoch has 240 s of training and 96 s of evaluations. */
 class ManyWorkersTest {
-  private static final Team LARGE =
-      new Team(0, 0, false, 40, true, 1L << 30, new Team.PerModel(1, false));
-  private static final Team SMALL =
-      new Team(0, 0, false, 2, true, 1000, new Team.PerModel(1, false));
+  private static final Parallelism LARGE =
+      SmallParallelism.of(0, 0, false, 40, true, 1L << 30, new TeamRules(1, false, 0));
+  private static final Parallelism SMALL =
+      SmallParallelism.of(0, 0, false, 2, true, 1000, new TeamRules(1, false, 0));
 
-  private static TimedTeam team(Team rule, int workers) {
+  private static TimedWorkers team(Parallelism rule, int workers) {
     double[] speeds = new double[workers];
     Arrays.fill(speeds, 1);
-    TimedTeam team = new TimedTeam(4, rule, OptionalInt.empty(), speeds);
+    TimedWorkers team = new TimedWorkers(4, rule, OptionalInt.empty(), speeds);
     team.core.onExpected(List.of(), workers, 0);
     return team;
   }
 
-  private static TimedTeam congested(int workers) {
-    TimedTeam team = team(LARGE, workers);
+  private static TimedWorkers congested(int workers) {
+    TimedWorkers team = team(LARGE, workers);
     team.perPush = Duration.ofSeconds(2);
     return team;
   }
 
-  private static long thirdEpoch(TimedTeam team) {
+  private static long thirdEpoch(TimedWorkers team) {
     long began = team.run(2).now;
     return team.run(3).now - began;
   }
@@ -53,7 +55,7 @@ class ManyWorkersTest {
 
   @Test
   void the_same_workers_get_the_tasks_of_each_epoch_and_the_others_are_offered() {
-    TimedTeam team = congested(100);
+    TimedWorkers team = congested(100);
     List<String> idle = new ArrayList<>();
     team.after(SECOND, () -> team.core.status().workers().forEach(each -> idle.add(each.idle())));
 
@@ -67,7 +69,7 @@ class ManyWorkersTest {
 
   @Test
   void the_search_goes_on_if_all_workers_that_had_the_weights_are_gone() {
-    TimedTeam team = congested(40).run(1);
+    TimedWorkers team = congested(40).run(1);
     List.copyOf(Objects.requireNonNull(team.used.get(1))).forEach(team::kill);
 
     assertThat(team.run(9).epochs).hasSize(4);
@@ -89,7 +91,7 @@ class ManyWorkersTest {
     assertThat(team(SMALL, 2).run(1).training).allMatch(Work.TrainShared::compressed);
     assertThat(team(SMALL, 1).run(1).training).noneMatch(Work.TrainShared::compressed);
     assertThat(
-            team(new Team(2, 0, true, 2, true, 1000, new Team.PerModel(1, false)), 2)
+            team(SmallParallelism.of(2, 0, true, 2, true, 1000, new TeamRules(1, false, 0)), 2)
                 .run(1)
                 .training)
         .noneMatch(Work.TrainShared::compressed);
@@ -99,7 +101,7 @@ class ManyWorkersTest {
   @ParameterizedTest
   @ValueSource(ints = {31, 71})
   void an_idle_worker_takes_over_the_task_of_a_silent_one(int second) {
-    TimedTeam team = team(SMALL, 4);
+    TimedWorkers team = team(SMALL, 4);
     team.after(second * SECOND + SECOND / 2, () -> team.silence("w2"));
 
     assertThat(team.run(1).epochs).hasSize(1);
@@ -109,7 +111,7 @@ class ManyWorkersTest {
   @Test
   void the_last_task_of_a_phase_is_taken_over_although_it_is_alone_in_its_round() {
     for (int victim = 0; victim < 7; victim++) {
-      TimedTeam team = team(SMALL, 7); // 17 rounds of 7 tasks, and one of 1
+      TimedWorkers team = team(SMALL, 7); // 17 rounds of 7 tasks, and one of 1
       String worker = "w" + victim;
       team.after(35 * SECOND, () -> team.silence(worker));
 
@@ -119,8 +121,8 @@ class ManyWorkersTest {
 
   @Test
   void the_last_round_of_a_phase_waits_for_workers_that_were_slow_before() {
-    TimedTeam team =
-        team(new Team(0, 0, false, 60, true, 1L << 30, new Team.PerModel(1, false)), 4);
+    TimedWorkers team =
+        team(SmallParallelism.of(0, 0, false, 60, true, 1L << 30, new TeamRules(1, false, 0)), 4);
     team.transfer = Duration.ofSeconds(20);
     team.slowDown("w3", 1.4);
     team.run(1).slowDown("w3", 1.1);
@@ -131,7 +133,7 @@ class ManyWorkersTest {
 
   @Test
   void a_task_that_is_just_long_is_taken_over_once() {
-    TimedTeam team = team(SMALL, 7);
+    TimedWorkers team = team(SMALL, 7);
     team.after(
         33 * SECOND, () -> IntStream.range(0, 7).forEach(id -> team.slowDown("w" + id, 100)));
 
@@ -140,7 +142,7 @@ class ManyWorkersTest {
 
   @Test
   void a_slow_worker_costs_little_more_than_its_absence() {
-    TimedTeam team = congested(8);
+    TimedWorkers team = congested(8);
     team.slowDown("w0", 4);
 
     assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(7)) * 11 / 10);

@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.DoubleStream;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.strategy.Results;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.work.Work;
@@ -18,48 +19,48 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ParallelTrainingTest {
-  private static final Team ELASTIC = new Team(0, 0, true, 8);
+  private static final Parallelism ELASTIC = SmallParallelism.of(0, 0, true, 8);
   private static final OptionalInt AUTO = OptionalInt.empty();
-  private static final long ALONE = TimedTeam.MINIBATCHES * TimedTeam.SECOND;
+  private static final long ALONE = TimedWorkers.MINIBATCHES * TimedWorkers.SECOND;
 
-  private static Team fixed(int size) {
-    return new Team(size, size, true, 1000);
+  private static Parallelism fixed(int size) {
+    return SmallParallelism.of(size, size, true, 1000);
   }
 
   @Test
   void a_fixed_team_has_the_same_search_for_any_number_and_speed_of_workers() {
-    TimedTeam one = new TimedTeam(fixed(3), AUTO, 1).run(9);
-    TimedTeam five = new TimedTeam(fixed(3), AUTO, 4, 1, 2.5, 1.1, 0.3).run(9);
+    TimedWorkers one = new TimedWorkers(fixed(3), AUTO, 1).run(9);
+    TimedWorkers five = new TimedWorkers(fixed(3), AUTO, 4, 1, 2.5, 1.1, 0.3).run(9);
 
     assertThat(one.rounds).hasSize(120).containsOnly(3).isEqualTo(five.rounds);
     assertThat(five.training).isEqualTo(one.training);
     assertThat(five.updates).isEqualTo(one.updates);
     assertThat(five.history)
-        .hasSize(3 * TimedTeam.STEPS + 8)
+        .hasSize(3 * TimedWorkers.STEPS + 8)
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.worker")
         .isEqualTo(one.history);
   }
 
   @Test
   void a_fixed_round_ends_with_its_epoch() {
-    assertThat(new TimedTeam(fixed(50), AUTO, 1, 1).run(2).rounds)
+    assertThat(new TimedWorkers(fixed(50), AUTO, 1, 1).run(2).rounds)
         .containsExactly(50, 50, 20, 50, 50, 20);
   }
 
   @Test
   void workers_of_similar_speed_share_every_round() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1.2, 1.1, 1).run(1);
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 1.2, 1.1, 1).run(1);
 
     assertThat(team.rounds).hasSize(30).containsOnly(4);
   }
 
   @Test
   void a_slow_worker_delays_nobody_and_its_work_counts() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1, 1, 4).run(1);
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 1, 1, 4).run(1);
 
     assertThat(team.trainedAt.get(0)).isLessThanOrEqualTo(ALONE / 3);
     assertThat(team.training).hasSize(120);
-    assertThat(team.epochs.get(0).training().minibatches()).isEqualTo(TimedTeam.MINIBATCHES);
+    assertThat(team.epochs.get(0).training().minibatches()).isEqualTo(TimedWorkers.MINIBATCHES);
   }
 
   @ParameterizedTest
@@ -67,20 +68,20 @@ class ParallelTrainingTest {
   void a_further_worker_never_makes_training_slower(int quick) {
     long without =
         secondTraining(
-            new TimedTeam(ELASTIC, AUTO, DoubleStream.generate(() -> 1).limit(quick).toArray()));
+            new TimedWorkers(ELASTIC, AUTO, DoubleStream.generate(() -> 1).limit(quick).toArray()));
     for (double slowness : new double[] {1.1, 1.3, 1.39, 1.5, 2, 4, 10}) {
       double[] workers = new double[quick + 1];
       Arrays.fill(workers, 1);
       workers[0] = slowness;
 
-      assertThat(secondTraining(new TimedTeam(ELASTIC, AUTO, workers)))
+      assertThat(secondTraining(new TimedWorkers(ELASTIC, AUTO, workers)))
           .as("with the slowness %s", slowness)
           .isLessThanOrEqualTo(without);
     }
   }
 
   /** The duration of the second epoch's shared training. By then, all speeds are known. */
-  private static long secondTraining(TimedTeam team) {
+  private static long secondTraining(TimedWorkers team) {
     long began = team.run(1).now;
     team.rounds.clear();
     return team.run(2).trainedAt.get(1) - began;
@@ -88,7 +89,7 @@ class ParallelTrainingTest {
 
   @Test
   void one_fast_worker_does_several_leases_in_a_round_of_slow_ones() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 4, 4, 4);
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 4, 4, 4);
 
     assertThat(secondTraining(team)).isCloseTo((long) (ALONE / 1.75), withinPercentage(3));
     assertThat(team.rounds.subList(0, 16)).containsOnly(7);
@@ -96,9 +97,9 @@ class ParallelTrainingTest {
 
   @Test
   void a_worker_that_slows_down_for_a_while_is_left_behind_and_then_falls_into_step() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1, 1, 1);
-    team.after(5 * TimedTeam.SECOND, () -> team.slowDown("w2", 4));
-    team.after(35 * TimedTeam.SECOND, () -> team.slowDown("w2", 1));
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 1, 1, 1);
+    team.after(5 * TimedWorkers.SECOND, () -> team.slowDown("w2", 4));
+    team.after(35 * TimedWorkers.SECOND, () -> team.slowDown("w2", 1));
 
     team.run(1);
 
@@ -109,14 +110,15 @@ class ParallelTrainingTest {
 
   @Test
   void the_fastest_workers_train_if_not_all_may() {
-    assertThat(secondTraining(new TimedTeam(fixed(1), AUTO, 4, 1, 3))).isEqualTo(ALONE);
-    assertThat(secondTraining(new TimedTeam(new Team(0, 2, true, 2), AUTO, 4, 1, 3, 1)))
+    assertThat(secondTraining(new TimedWorkers(fixed(1), AUTO, 4, 1, 3))).isEqualTo(ALONE);
+    assertThat(
+            secondTraining(new TimedWorkers(SmallParallelism.of(0, 2, true, 2), AUTO, 4, 1, 3, 1)))
         .isEqualTo(ALONE / 2);
   }
 
   @Test
   void a_worker_that_was_slow_at_first_gets_another_chance() {
-    TimedTeam team = new TimedTeam(5, fixed(1), AUTO, 1, 4);
+    TimedWorkers team = new TimedWorkers(5, fixed(1), AUTO, 1, 4);
     team.run(1).slowDown("w1", 0.5);
 
     long began = team.run(4).now;
@@ -126,8 +128,8 @@ class ParallelTrainingTest {
 
   @Test
   void a_worker_that_always_fails_does_not_end_the_search() {
-    for (Team rule : List.of(ELASTIC, fixed(1), fixed(3))) {
-      TimedTeam team = new TimedTeam(rule, AUTO, 1, 1, 1);
+    for (Parallelism rule : List.of(ELASTIC, fixed(1), fixed(3))) {
+      TimedWorkers team = new TimedWorkers(rule, AUTO, 1, 1, 1);
       team.broken.add("w1");
 
       assertThat(team.run(9).epochs).as("%s", rule).hasSize(3);
@@ -136,11 +138,11 @@ class ParallelTrainingTest {
 
   @Test
   void another_worker_helps_with_the_final_samples_while_some_wait() {
-    TimedTeam team = new TimedTeam(fixed(1), AUTO, 1).run(3);
+    TimedWorkers team = new TimedWorkers(fixed(1), AUTO, 1).run(3);
     List<Boolean> helps = new ArrayList<>();
     for (double seconds : List.of(1.5, 7.5)) {
       team.after(
-          (long) (seconds * TimedTeam.SECOND),
+          (long) (seconds * TimedWorkers.SECOND),
           () -> helps.add(team.core.status().limit().orElseThrow().anotherWorkerHelps()));
     }
 
@@ -151,8 +153,8 @@ class ParallelTrainingTest {
 
   @Test
   void a_worker_that_joins_in_the_middle_of_a_round_falls_into_step() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1, 1);
-    team.after(11 * TimedTeam.SECOND + TimedTeam.SECOND / 2, () -> team.join(1));
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 1, 1);
+    team.after(11 * TimedWorkers.SECOND + TimedWorkers.SECOND / 2, () -> team.join(1));
 
     team.run(1);
 
@@ -162,8 +164,8 @@ class ParallelTrainingTest {
 
   @Test
   void the_task_of_a_worker_that_dies_goes_to_the_next_round() {
-    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1, 1);
-    team.after(3 * TimedTeam.SECOND, () -> team.kill("w1"));
+    TimedWorkers team = new TimedWorkers(ELASTIC, AUTO, 1, 1, 1);
+    team.after(3 * TimedWorkers.SECOND, () -> team.kill("w1"));
 
     team.run(1);
 
@@ -174,21 +176,23 @@ class ParallelTrainingTest {
 
   @Test
   void no_more_workers_train_at_once_than_the_limit_allows() {
-    TimedTeam team = new TimedTeam(new Team(0, 3, true, 8), AUTO, 1, 1, 1, 1, 1);
+    TimedWorkers team = new TimedWorkers(SmallParallelism.of(0, 3, true, 8), AUTO, 1, 1, 1, 1, 1);
 
     assertThat(limit(team).cause()).isEqualTo(Limit.Cause.TRAIN_AT_ONCE);
     assertThat(team.rounds).containsOnly(3);
-    assertThat(new TimedTeam(new Team(0, 3, true, 8), AUTO, 1, 1).run(1).rounds).containsOnly(2);
+    assertThat(new TimedWorkers(SmallParallelism.of(0, 3, true, 8), AUTO, 1, 1).run(1).rounds)
+        .containsOnly(2);
   }
 
   @Test
   void a_single_worker_trains_outside_rounds_only_if_it_should() {
-    Team plainAlone = new Team(0, 0, false, 1000);
+    Parallelism plainAlone = SmallParallelism.of(0, 0, false, 1000);
 
-    assertThat(new TimedTeam(plainAlone, AUTO, 1).run(1).training)
+    assertThat(new TimedWorkers(plainAlone, AUTO, 1).run(1).training)
         .noneMatch(Work.TrainShared::inRound);
-    assertThat(new TimedTeam(ELASTIC, AUTO, 1).run(1).training).allMatch(Work.TrainShared::inRound);
-    assertThat(new TimedTeam(plainAlone, AUTO, 1, 1).run(2).training.subList(1, 240))
+    assertThat(new TimedWorkers(ELASTIC, AUTO, 1).run(1).training)
+        .allMatch(Work.TrainShared::inRound);
+    assertThat(new TimedWorkers(plainAlone, AUTO, 1, 1).run(2).training.subList(1, 240))
         .allMatch(Work.TrainShared::inRound);
   }
 
@@ -201,7 +205,7 @@ class ParallelTrainingTest {
   }
 
   private static List<Integer> stepsOfUpdates(OptionalInt steps, double... workers) {
-    return new TimedTeam(ELASTIC, steps, workers)
+    return new TimedWorkers(ELASTIC, steps, workers)
         .run(1).updates.stream().map(Results::steps).toList();
   }
 
@@ -209,7 +213,7 @@ class ParallelTrainingTest {
   void the_advantages_of_a_joint_update_are_those_of_single_steps() {
     List<List<Double>> advantages = new ArrayList<>();
     for (int steps : List.of(1, 8)) {
-      TimedTeam team = new TimedTeam(ELASTIC, OptionalInt.of(steps), 1).run(1);
+      TimedWorkers team = new TimedWorkers(ELASTIC, OptionalInt.of(steps), 1).run(1);
       assertThat(team.updates).allMatch(update -> update.offPolicy().isEmpty());
       advantages.add(
           team.updates.stream().flatMap(update -> update.advantages().stream()).toList());
@@ -225,43 +229,44 @@ class ParallelTrainingTest {
     assertThat(leasesOfEpochs(ELASTIC, Duration.ofMillis(400))).containsExactly(2, 2);
     assertThat(leasesOfEpochs(ELASTIC, Duration.ofMillis(1500))).containsExactly(2, 6);
     assertThat(leasesOfEpochs(ELASTIC, Duration.ofSeconds(9))).containsExactly(2, 8);
-    assertThat(leasesOfEpochs(new Team(0, 0, true, 5), Duration.ofSeconds(9)))
+    assertThat(leasesOfEpochs(SmallParallelism.of(0, 0, true, 5), Duration.ofSeconds(9)))
         .containsExactly(2, 5);
     assertThat(leasesOfEpochs(fixed(2), Duration.ofSeconds(9))).containsExactly(2, 2);
   }
 
-  private static List<Integer> leasesOfEpochs(Team rule, Duration transfer) {
-    TimedTeam team = new TimedTeam(rule, AUTO, 1, 1);
+  private static List<Integer> leasesOfEpochs(Parallelism rule, Duration transfer) {
+    TimedWorkers team = new TimedWorkers(rule, AUTO, 1, 1);
     team.transfer = transfer;
     return team.run(2).training.stream()
-        .filter(work -> work.firstStep() % TimedTeam.MINIBATCHES == 0)
+        .filter(work -> work.firstStep() % TimedWorkers.MINIBATCHES == 0)
         .map(work -> work.architectures().size())
         .toList();
   }
 
   @Test
   void the_status_names_what_limits_the_search() {
-    TimedTeam slowNetwork = new TimedTeam(ELASTIC, AUTO, 1, 1);
+    TimedWorkers slowNetwork = new TimedWorkers(ELASTIC, AUTO, 1, 1);
     slowNetwork.transfer = Duration.ofSeconds(9);
-    TimedTeam slowPolicy = new TimedTeam(ELASTIC, AUTO, 1, 1);
-    slowPolicy.policyNanos = 60 * TimedTeam.SECOND;
+    TimedWorkers slowPolicy = new TimedWorkers(ELASTIC, AUTO, 1, 1);
+    slowPolicy.policyNanos = 60 * TimedWorkers.SECOND;
     double[] many = new double[400];
     Arrays.fill(many, 1);
 
-    assertThat(new TimedTeam(ELASTIC, AUTO, 1, 1).core.status().limit()).isEmpty();
-    assertThat(limit(new TimedTeam(ELASTIC, AUTO, 1, 1)))
+    assertThat(new TimedWorkers(ELASTIC, AUTO, 1, 1).core.status().limit()).isEmpty();
+    assertThat(limit(new TimedWorkers(ELASTIC, AUTO, 1, 1)))
         .isEqualTo(new Limit(Limit.Cause.COMPUTING, 1));
     assertThat(limit(slowNetwork).cause()).isEqualTo(Limit.Cause.TRANSFER);
     assertThat(limit(slowPolicy).cause()).isEqualTo(Limit.Cause.POLICY);
-    assertThat(limit(new TimedTeam(fixed(1), AUTO, 1, 1)))
+    assertThat(limit(new TimedWorkers(fixed(1), AUTO, 1, 1)))
         .isEqualTo(new Limit(Limit.Cause.TRAIN_AT_ONCE, 0.5));
-    assertThat(limit(new TimedTeam(fixed(2), AUTO, 1, 1)).anotherWorkerHelps()).isFalse();
-    assertThat(limit(new TimedTeam(fixed(4), AUTO, 1, 1, 1, 9)).cause())
+    assertThat(limit(new TimedWorkers(fixed(2), AUTO, 1, 1)).anotherWorkerHelps()).isFalse();
+    assertThat(limit(new TimedWorkers(fixed(4), AUTO, 1, 1, 1, 9)).cause())
         .isEqualTo(Limit.Cause.SLOWEST_WORKER);
-    assertThat(limit(new TimedTeam(ELASTIC, AUTO, many)).cause()).isEqualTo(Limit.Cause.FEW_TASKS);
+    assertThat(limit(new TimedWorkers(ELASTIC, AUTO, many)).cause())
+        .isEqualTo(Limit.Cause.FEW_TASKS);
   }
 
-  private static Limit limit(TimedTeam team) {
+  private static Limit limit(TimedWorkers team) {
     return team.run(1).core.status().limit().orElseThrow();
   }
 }

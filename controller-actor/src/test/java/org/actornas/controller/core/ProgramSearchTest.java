@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.core.ControllerSettings.Checkpoints;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.schedule.ScriptedSearch;
 import org.actornas.controller.schedule.SearchEnd;
@@ -94,7 +94,8 @@ class ProgramSearchTest {
                 List.of(),
                 ResultRules.USUAL,
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-            new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
+            new LeaseDesk.Rules(
+                "", Duration.ofMinutes(1), SmallParallelism.of(0, 0, false, 1000), 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),
         1,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.DoubleStream;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Work;
@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Budgets of searches with shared weights, in virtual time. */
 class SharedBudgetTest {
-  private static TimedTeam team(Budget budget, Schedule schedule, int workers) {
-    return new TimedTeam(
+  private static TimedWorkers team(Budget budget, Schedule schedule, int workers) {
+    return new TimedWorkers(
         15,
-        new Team(0, 0, true, 2),
+        SmallParallelism.of(0, 0, true, 2),
         OptionalInt.empty(),
         budget,
         schedule,
@@ -34,8 +34,8 @@ class SharedBudgetTest {
     return new Budget(0, Duration.ofSeconds(count), OptionalDouble.empty(), false);
   }
 
-  private static void assertThatItEndsAnnealed(TimedTeam team, int seconds) {
-    assertThat((double) team.run(99).now / TimedTeam.SECOND / seconds).isBetween(0.95, 1.05);
+  private static void assertThatItEndsAnnealed(TimedWorkers team, int seconds) {
+    assertThat((double) team.run(99).now / TimedWorkers.SECOND / seconds).isBetween(0.95, 1.05);
     List<Work.TrainModel> last =
         team.legs.stream().filter(leg -> leg.until() == leg.total()).toList();
     assertThat(last).extracting(Work.TrainModel::yardstick).containsExactlyInAnyOrder(true, false);
@@ -52,7 +52,7 @@ class SharedBudgetTest {
   })
   void the_finals_fill_the_time_that_the_epochs_leave(
       int workers, double cost, int seconds, Schedule schedule, int epochs) {
-    TimedTeam team = team(seconds(seconds), schedule, workers);
+    TimedWorkers team = team(seconds(seconds), schedule, workers);
     team.finalsCost = cost;
 
     assertThatItEndsAnnealed(team, seconds);
@@ -61,8 +61,8 @@ class SharedBudgetTest {
 
   @Test
   void the_time_holds_if_a_worker_is_lost_in_the_finals() {
-    TimedTeam team = team(seconds(10_000), Schedule.ALTERNATING, 2);
-    team.after(5_000 * TimedTeam.SECOND, () -> team.kill("w0"));
+    TimedWorkers team = team(seconds(10_000), Schedule.ALTERNATING, 2);
+    team.after(5_000 * TimedWorkers.SECOND, () -> team.kill("w0"));
 
     assertThatItEndsAnnealed(team, 10_000);
   }
@@ -70,7 +70,7 @@ class SharedBudgetTest {
   @ParameterizedTest
   @CsvSource({"ALTERNATING, 100", "ALTERNATING, 192", "OVERLAPPED, 100", "OVERLAPPED, 192"})
   void the_finals_follow_exactly_the_given_trials(Schedule schedule, int trials) {
-    TimedTeam team =
+    TimedWorkers team =
         team(new Budget(trials, Duration.ZERO, OptionalDouble.empty(), true), schedule, 2).run(99);
 
     assertThat(team.history).filteredOn(trial -> trial.stage() == Phase.CONTROLLER).hasSize(trials);
@@ -81,7 +81,7 @@ class SharedBudgetTest {
   @ParameterizedTest
   @CsvSource({"100, 1", "99, 15"})
   void the_finals_follow_the_epoch_that_reaches_the_target(double target, int epochs) {
-    TimedTeam team =
+    TimedWorkers team =
         team(
                 new Budget(0, Duration.ZERO, OptionalDouble.of(target), false),
                 Schedule.ALTERNATING,
@@ -95,20 +95,20 @@ class SharedBudgetTest {
   @ParameterizedTest
   @CsvSource({"1, 2", "60, 2", "300, 1"})
   void a_cold_start_costs_no_epoch_unless_it_is_very_long(double slowness, int epochs) {
-    TimedTeam team = team(seconds(1500), Schedule.ALTERNATING, 1);
+    TimedWorkers team = team(seconds(1500), Schedule.ALTERNATING, 1);
     team.slowDown("w0", slowness);
-    team.after(TimedTeam.SECOND, () -> team.slowDown("w0", 1));
+    team.after(TimedWorkers.SECOND, () -> team.slowDown("w0", 1));
 
     assertThat(team.run(99).epochs).hasSize(epochs);
   }
 
   @Test
   void an_epoch_is_shown_as_the_last_once_the_time_of_the_epochs_is_used() {
-    TimedTeam team = team(seconds(1500), Schedule.ALTERNATING, 1);
+    TimedWorkers team = team(seconds(1500), Schedule.ALTERNATING, 1);
     List<Integer> shown = new ArrayList<>();
     for (int second : List.of(350, 500)) {
       team.after(
-          second * TimedTeam.SECOND,
+          second * TimedWorkers.SECOND,
           () -> shown.add(team.core.status(team.now).standing().epochs()));
     }
     team.run(2);

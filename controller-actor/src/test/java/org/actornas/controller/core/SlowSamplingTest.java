@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A budget may run out while the policy samples. The search then drops the sample. */
 class SlowSamplingTest {
-  private static TimedTeam run(
+  private static TimedWorkers run(
       int epochs, int minibatches, Asynchrony asynchrony, Budget budget, int workers) {
-    TimedTeam team =
-        new TimedTeam(
+    TimedWorkers team =
+        new TimedWorkers(
             new SearchSettings(
                 epochs,
                 new SearchSettings.SharedPhase(
@@ -33,13 +33,13 @@ class SlowSamplingTest {
                 new MemorySchedule(1, 5, 10, 5, 2, 4),
                 new SearchSettings.Candidates(2, 1, 0),
                 budget),
-            new Team(0, 0, true, 2),
+            SmallParallelism.of(0, 0, true, 2),
             Variants.NONE,
             new FinalsPlan(2, 5, 20, 10));
     for (int worker = 0; worker < workers; worker++) {
       team.join(1 + 0.7 * worker);
     }
-    team.drawNanos = 3 * TimedTeam.SECOND / 2;
+    team.drawNanos = 3 * TimedWorkers.SECOND / 2;
     team.asksAhead = minibatches > 0;
     return team.run(99);
   }

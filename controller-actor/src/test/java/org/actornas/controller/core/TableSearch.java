@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
@@ -137,7 +137,8 @@ final class TableSearch {
             startWith,
             ResultRules.USUAL,
             new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-        new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
+        new LeaseDesk.Rules(
+            "", Duration.ofMinutes(1), SmallParallelism.of(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
             .filter(times -> times > 0)

@@ -28,7 +28,8 @@ class LeaseDeskTest {
 
   private final LeaseDesk<String> desk =
       new LeaseDesk<>(
-          new LeaseDesk.Rules("corpus-1", Duration.ofNanos(100), new Team(2, 2, false, 1000), 3, 5),
+          new LeaseDesk.Rules(
+              "corpus-1", Duration.ofNanos(100), SmallParallelism.of(2, 2, false, 1000), 3, 5),
           2,
           new Scribe(),
           new AllButC(),

@@ -13,9 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.task.Next;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -352,9 +350,8 @@ class RangeSearchTest {
       List<Architecture> running = new ArrayList<>();
       for (int i = 0; i < 8; i++) {
         running.add(
-            new ControllerAction.Draw<String>(
-                    i, 1, Next.Purpose.STEP, List.of(), running, Optional.empty(), List.of())
-                .from(strategy)
+            new Guidance(List.of(), running, Optional.empty(), List.of())
+                .proposals(strategy, i, 1)
                 .get(0)
                 .architecture());
       }

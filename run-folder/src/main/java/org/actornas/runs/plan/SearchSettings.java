@@ -73,7 +73,7 @@ public record SearchSettings(
    * @param minibatches the number of minibatches per epoch, S. Each minibatch trains its own cell.
    *     The number is 0 if a program evaluates the architectures, and may be with trained weights
    * @param minibatchesPerLease the number of minibatches in one lease of shared training. An
-   *     elastic team may get longer leases
+   *     elastic round may get longer leases
    * @param learningRate the learning rate of the shared weights
    * @param pretrained whether the shared weights begin trained
    * @param trialMinibatches the training of a trial with weights of its own; 0 if it has none
@@ -111,7 +111,7 @@ public record SearchSettings(
       OptionalInt stepsPerUpdate,
       int fewestUpdates) {}
 
-  /** The number of steps that one policy update learns from, for a team of this size. */
+  /** The number of steps that one policy update learns from, with this many workers. */
   public int stepsPerUpdate(int workers) {
 
     int most = Math.max(1, controller.steps() / controller.fewestUpdates());

@@ -12,7 +12,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.LeaseLengths;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.steering.BoundTurns;
@@ -24,6 +24,7 @@ import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SimpleDesigns;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
+import org.actornas.controller.team.TeamRules;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
@@ -261,7 +262,7 @@ public final class SearchParts {
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
-            team(),
+            parallelism(),
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
         config.checkpoints(),
@@ -301,7 +302,7 @@ public final class SearchParts {
     return corpusFacts().map(problem::workOn).orElse(problem);
   }
 
-  private Team team() {
+  private Parallelism parallelism() {
     SearchConfig.Workers workers = config.workers();
     // in a lease, an architecture is a list of varints with a tag and a length
     long architectureBytes =
@@ -312,14 +313,14 @@ public final class SearchParts {
     int most = (int) (Lease.MAX_BYTES / architectureBytes);
     long grown =
         (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease();
-    return new Team(
+    return new Parallelism(
         workers.roundSize(),
         workers.trainAtOnce(),
         config.weights().momentum() == SearchConfig.Momentum.ALWAYS,
         new LeaseLengths((int) Math.min(grown, most), workers.leaseLength(), most),
         config.weights().compression(),
         weightsBytes(),
-        new Team.PerModel(
+        new TeamRules(
             problem.trainsJointly()
                 ? workers.perModel().orElse(work().finalStage().mostWorkers())
                 : 1,

@@ -32,7 +32,7 @@ final class Invariants {
         workers.stream().flatMap(worker -> worker.lease().stream()).toList();
     InvariantViolation.unless(
         held.stream().allMatch(lease -> isRenewed.test(lease.id())), "an overdue lease: %s", held);
-    int limit = plan.settings().leases().team().limit();
+    int limit = plan.settings().leases().parallelism().limit();
     long training = held.stream().filter(lease -> lease.kind().equals("train-shared")).count();
     InvariantViolation.unless(limit == 0 || training <= limit, "too many train: %s", workers);
   }

@@ -8,7 +8,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchSchedule;
@@ -90,9 +91,9 @@ record SearchPlan(ControllerSettings settings) {
             Optional.empty()));
   }
 
-  private static Team team(World world) {
+  private static Parallelism team(World world) {
     int limit = (int) world.below(4);
-    return new Team(world.coin() ? 0 : limit, limit, world.coin(), 1000);
+    return SmallParallelism.of(world.coin() ? 0 : limit, limit, world.coin(), 1000);
   }
 
   private static Asynchrony asynchrony(World world) {

@@ -254,7 +254,7 @@ final class SimulatedCore {
             .filter(lease -> isRenewed(lease, World.TIMEOUT + TICK))
             .map(LeaseId::taskId)
             .collect(Collectors.toSet());
-    if (!plan.settings().leases().team().isElastic() && !plan.isOverlapped()) {
+    if (!plan.settings().leases().parallelism().isElastic() && !plan.isOverlapped()) {
       return false; // a task looks open while its result waits for that of an earlier task
     }
     return plan.restored(search).openTasks().stream()

@@ -23,7 +23,7 @@ import org.actornas.controller.core.ControllerCore;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.core.SearchLog;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.SmallParallelism;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.strategy.Learned;
@@ -94,7 +94,8 @@ final class StepwiseSearch implements AutoCloseable {
               List.of(),
               ResultRules.USUAL,
               new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-          new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), new Team(2, 2, true, 1000), 1, 1),
+          new LeaseDesk.Rules(
+              "corpus", Duration.ofSeconds(1), SmallParallelism.of(2, 2, true, 1000), 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());
 

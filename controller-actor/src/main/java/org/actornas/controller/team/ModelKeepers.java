@@ -1,4 +1,4 @@
-package org.actornas.controller.lease;
+package org.actornas.controller.team;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import org.actornas.protocol.work.Work;
  * Knows which workers still have each model of the final stage, so that they get its next lease and
  * need not load it. Times are nanoseconds from a monotonic clock.
  */
-final class ModelKeepers {
+public final class ModelKeepers {
 
   /** A holder asks for its next lease within this time of its result. */
   private static final long RETURN_NANOS = Duration.ofSeconds(1).toNanos();
@@ -29,12 +29,12 @@ final class ModelKeepers {
   /**
    * @param workers the holder first
    */
-  record Running(LeaseId lease, Task.ModelTraining task, List<String> workers) {}
+  public record Running(LeaseId lease, Task.ModelTraining task, List<String> workers) {}
 
   private record Finished(List<String> workers, long awaitedUntil) {}
 
   /** Notes a lease, and returns its works with the leave to continue from a kept model. */
-  List<Work> leased(LeaseId lease, Task task, List<String> workers, List<Work> works) {
+  public List<Work> leased(LeaseId lease, Task task, List<String> workers, List<Work> works) {
     if (!(task instanceof Task.ModelTraining training && training.stage() == Phase.FINALS)) {
       return works;
     }
@@ -50,13 +50,13 @@ final class ModelKeepers {
         .toList();
   }
 
-  Optional<Running> running(LeaseId lease) {
+  public Optional<Running> running(LeaseId lease) {
     return Optional.ofNullable(running.get(lease.taskId()))
         .filter(one -> one.lease().equals(lease));
   }
 
   /** After several attempts, the saved model may be that of any of their teams. So all load it. */
-  void completed(Task task, long now) {
+  public void completed(Task task, long now) {
     Running last = running.remove(task.id());
     if (last != null && last.lease().attempt() == 1) {
       finished.put(last.task().work().name(), new Finished(last.workers(), now + RETURN_NANOS));
@@ -64,16 +64,16 @@ final class ModelKeepers {
   }
 
   /** The workers that may have the model of a task, the holder first. */
-  List<String> of(Task task) {
+  public List<String> of(Task task) {
     return before(task).map(Finished::workers).orElse(List.of());
   }
 
   /** Whether the model's holder has reported so recently that its request may be on its way. */
-  boolean awaitsHolder(Task task, long now) {
+  public boolean awaitsHolder(Task task, long now) {
     return before(task).filter(team -> team.awaitedUntil() - now > 0).isPresent();
   }
 
-  LongStream deadlines() {
+  public LongStream deadlines() {
     return finished.values().stream().mapToLong(Finished::awaitedUntil);
   }
 

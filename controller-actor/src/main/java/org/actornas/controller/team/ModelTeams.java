@@ -1,4 +1,4 @@
-package org.actornas.controller.scaling;
+package org.actornas.controller.team;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,8 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.actornas.controller.lease.ModelLease;
-import org.actornas.controller.lease.Team;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Phase;
@@ -23,12 +21,13 @@ import org.slf4j.Logger;
  * one machine it never does, because its size decides the result. Times are nanoseconds from a
  * monotonic clock.
  */
-final class ModelTeams {
+public final class ModelTeams {
 
   /** A lease ends for further workers if they save this share of it. Ending it costs less. */
   private static final double WORTHWHILE = 0.1;
 
-  private final Team team;
+  private final TeamRules rules;
+  private final boolean isElastic;
   private final Supplier<Logger> log;
   private final TeamLimit limit = new TeamLimit();
   private final TeamSpeeds speeds = new TeamSpeeds();
@@ -38,15 +37,19 @@ final class ModelTeams {
 
   private record Start(Task.ModelTraining task, int workers, int period, long time) {}
 
-  ModelTeams(Team team, Supplier<Logger> log) {
-    this.team = team;
+  /**
+   * @param isElastic whether the teams follow the workers that come and go
+   */
+  public ModelTeams(TeamRules rules, boolean isElastic, Supplier<Logger> log) {
+    this.rules = rules;
+    this.isElastic = isElastic;
     this.log = log;
-    this.loggedGradients = team.perModel().averagesGradients();
+    this.loggedGradients = rules.averagesGradients();
   }
 
   /** The most workers of each model. */
-  int most(int available, int models) {
-    return Math.min(limit.most(), team.perModelWith(available, models));
+  public int most(int available, int models) {
+    return Math.clamp(available / Math.max(1, models), 1, Math.min(limit.most(), rules.most()));
   }
 
   /**
@@ -54,8 +57,7 @@ final class ModelTeams {
    *
    * @param open the number of tasks, including this one
    */
-  int mostWithSpare(Task task, int available, int open) {
-    int all = team.sizeWith(available);
+  public int mostWithSpare(Task task, int all, int open) {
     long larger =
         running.values().stream()
             .filter(other -> other.task().id() != task.id() && other.workers() > all / open)
@@ -63,21 +65,21 @@ final class ModelTeams {
     return most(all / open + (larger < all % open ? 1 : 0), 1);
   }
 
-  boolean averagesGradients() {
-    return team.perModel().averagesGradients() && limit.allowsGradients();
+  public boolean averagesGradients() {
+    return rules.averagesGradients() && limit.allowsGradients();
   }
 
-  boolean isSlow(String worker) {
-    return team.isElastic() && speeds.isSlow(worker);
+  public boolean isSlow(String worker) {
+    return isElastic && speeds.isSlow(worker);
   }
 
-  boolean hasSlowMember(ModelLease lease) {
+  public boolean hasSlowMember(ModelLease lease) {
     return lease.workers().stream().anyMatch(speeds::isSlow);
   }
 
   /** Notes a worker that was slow in the epochs. */
-  void suspect(String worker, double slowness, long now) {
-    if (team.isElastic()) {
+  public void suspect(String worker, double slowness, long now) {
+    if (isElastic) {
       speeds.suspect(worker, slowness, now);
       logSlow(worker, slowness);
     }
@@ -88,7 +90,7 @@ final class ModelTeams {
         log.get(),
         worker,
         Math.rint(10 * slowness) / 10,
-        team.isElastic()
+        isElastic
             ? "it sits out, and is tried again later"
             : "the others wait for it, so that the search can be repeated");
   }
@@ -98,7 +100,7 @@ final class ModelTeams {
    *
    * @param equal the workers that each model has without the spare ones
    */
-  List<Work> lease(
+  public List<Work> lease(
       Task.ModelTraining task, Work.TrainModel work, int workers, int equal, int period, long now) {
     running.put(task.id(), new Start(task, workers, period, now));
     if (task.stage() == Phase.FINALS && Math.min(workers, equal) != loggedSize) {
@@ -123,7 +125,7 @@ final class ModelTeams {
    * @param wanted the workers that a new lease would get
    * @param equal the same without spare workers
    */
-  boolean shouldChange(
+  public boolean shouldChange(
       ModelLease lease, String worker, StepTally tally, int wanted, int equal, long now) {
     Task.ModelTraining task = lease.task();
     int period = Objects.requireNonNull(running.get(task.id())).period();
@@ -147,10 +149,10 @@ final class ModelTeams {
    * @param waited how long the holder has waited for the store and its teammates
    * @param isWhole false if the lease has ended early, so that its waiting says nothing of the link
    */
-  void finished(Task task, Duration waited, boolean isWhole, long now) {
+  public void finished(Task task, Duration waited, boolean isWhole, long now) {
     Start start = running.remove(task.id());
     speeds.leaseEnded(now);
-    if (start != null && isWhole && team.isElastic()) {
+    if (start != null && isWhole && isElastic) {
       limit.finished(
           start.workers(),
           start.period(),
@@ -158,17 +160,17 @@ final class ModelTeams {
     }
   }
 
-  void lost(Task task) {
+  public void lost(Task task) {
     running.remove(task.id());
   }
 
-  void left(String worker) {
+  public void left(String worker) {
     speeds.left(worker);
     limit.lift();
   }
 
   /** The workers of a running lease that ends its model's training; empty for any other task. */
-  Optional<Integer> ofLastLease(Task task) {
+  public Optional<Integer> ofLastLease(Task task) {
     return Optional.ofNullable(running.get(task.id()))
         .filter(start -> start.task().until() == start.task().total())
         .map(Start::workers);

@@ -1,4 +1,4 @@
-package org.actornas.controller.lease;
+package org.actornas.controller.team;
 
 import java.util.List;
 import org.actornas.controller.task.Task;

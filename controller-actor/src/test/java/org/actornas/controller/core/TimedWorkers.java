@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.actornas.controller.Cells;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.strategy.Learned;
@@ -51,7 +51,7 @@ import org.actornas.runs.results.TrainingPoint;
 import org.slf4j.helpers.NOPLogger;
 
 /** Runs a {@link ControllerCore} with workers of given speeds, in virtual time. */
-final class TimedTeam {
+final class TimedWorkers {
   static final long SECOND = 1_000_000_000;
   static final int MINIBATCHES = 240;
   static final int STEPS = 96;
@@ -121,18 +121,18 @@ final class TimedTeam {
   private long policyVersion;
 
   /** A minibatch and an evaluation take a second, times the slowness of the worker. */
-  TimedTeam(Team team, OptionalInt stepsPerUpdate, double... workers) {
+  TimedWorkers(Parallelism team, OptionalInt stepsPerUpdate, double... workers) {
     this(3, team, stepsPerUpdate, workers);
   }
 
-  TimedTeam(int epochCount, Team team, OptionalInt stepsPerUpdate, double... workers) {
+  TimedWorkers(int epochCount, Parallelism team, OptionalInt stepsPerUpdate, double... workers) {
     this(epochCount, team, stepsPerUpdate, Budget.NONE, Schedule.ALTERNATING, workers);
   }
 
   /** With a budget, the search has finals. */
-  TimedTeam(
+  TimedWorkers(
       int epochCount,
-      Team team,
+      Parallelism team,
       OptionalInt stepsPerUpdate,
       Budget budget,
       Schedule schedule,
@@ -140,9 +140,9 @@ final class TimedTeam {
     this(epochCount, team, stepsPerUpdate, budget, schedule, Variants.NONE, workers);
   }
 
-  TimedTeam(
+  TimedWorkers(
       int epochCount,
-      Team team,
+      Parallelism team,
       OptionalInt stepsPerUpdate,
       Budget budget,
       Schedule schedule,
@@ -159,9 +159,9 @@ final class TimedTeam {
         workers);
   }
 
-  TimedTeam(
+  TimedWorkers(
       int epochCount,
-      Team team,
+      Parallelism team,
       OptionalInt stepsPerUpdate,
       Budget budget,
       Schedule schedule,
@@ -184,9 +184,9 @@ final class TimedTeam {
         budget);
   }
 
-  TimedTeam(
+  TimedWorkers(
       SearchSettings search,
-      Team team,
+      Parallelism team,
       FinalStageRules variants,
       FinalsPlan finals,
       double... workers) {
@@ -246,7 +246,7 @@ final class TimedTeam {
   }
 
   /** Runs until this many epochs have ended; to the end of the search if there are fewer. */
-  TimedTeam run(int count) {
+  TimedWorkers run(int count) {
     while (epochs.size() < count && !agenda.isEmpty()) {
       now = agenda.firstKey();
       Deque<Runnable> due = agenda.firstEntry().getValue();

@@ -1,4 +1,4 @@
-package org.actornas.controller.scaling;
+package org.actornas.controller.team;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.lease.ModelLease;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.StepTally;
 

@@ -1,4 +1,4 @@
-package org.actornas.controller.lease;
+package org.actornas.controller.team;
 
 import java.util.HashMap;
 import java.util.List;
@@ -14,56 +14,56 @@ import org.actornas.protocol.work.Lease.LeaseId;
  * the holder's result counts. If one of them is lost, all lose the lease. Times are nanoseconds
  * from a monotonic clock.
  */
-final class Assistants {
+public final class Assistants {
   private final long timeoutNanos;
   private final Map<String, Seat> seats = new TreeMap<>();
   private final Map<String, Long> deadlines = new HashMap<>();
 
-  record Seat(String worker, LeaseId lease, String holder, Task task) {}
+  public record Seat(String worker, LeaseId lease, String holder, Task task) {}
 
-  Assistants(long timeoutNanos) {
+  public Assistants(long timeoutNanos) {
     this.timeoutNanos = timeoutNanos;
   }
 
-  void add(Seat seat, long now) {
+  public void add(Seat seat, long now) {
     seats.put(seat.worker(), seat);
     deadlines.put(seat.worker(), now + timeoutNanos);
   }
 
-  Optional<Seat> of(String worker) {
+  public Optional<Seat> of(String worker) {
     return Optional.ofNullable(seats.get(worker));
   }
 
-  Optional<Seat> of(String worker, LeaseId lease) {
+  public Optional<Seat> of(String worker, LeaseId lease) {
     return of(worker).filter(seat -> seat.lease().equals(lease));
   }
 
   /** Extends a worker's part in a lease. Returns false if it has none. */
-  boolean renew(LeaseId lease, String worker, long now) {
+  public boolean renew(LeaseId lease, String worker, long now) {
     of(worker, lease).ifPresent(seat -> add(seat, now));
     return of(worker, lease).isPresent();
   }
 
-  void finished(String worker) {
+  public void finished(String worker) {
     seats.remove(worker);
     deadlines.remove(worker);
   }
 
   /** Ends the parts of all assistants of a task, and returns them. */
-  List<Seat> release(Task task) {
+  public List<Seat> release(Task task) {
     List<Seat> released = seats.values().stream().filter(s -> s.task().id() == task.id()).toList();
     released.forEach(seat -> finished(seat.worker()));
     return released;
   }
 
-  List<Seat> expired(long now) {
+  public List<Seat> expired(long now) {
     return seats.values().stream()
         .filter(seat -> now - deadlines.getOrDefault(seat.worker(), now) > 0)
         .toList();
   }
 
   /** The lease of each assistant. */
-  Map<String, WorkerStatus.HeldLease> held() {
+  public Map<String, WorkerStatus.HeldLease> held() {
     Map<String, WorkerStatus.HeldLease> held = new HashMap<>();
     seats.forEach(
         (worker, seat) ->

@@ -1,4 +1,4 @@
-package org.actornas.controller.scaling;
+package org.actornas.controller.team;
 
 import org.actornas.protocol.work.DataParallel;
 
