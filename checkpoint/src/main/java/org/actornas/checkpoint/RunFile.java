@@ -52,6 +52,8 @@ public enum RunFile {
   TRAINING_CHECKPOINTS(CHECKPOINTS + "/from-scratch"),
   /** The checkpoint at the end of the winner's training in the finals. */
   WINNER_CHECKPOINT(CHECKPOINTS + "/finals"),
+  /** The run in which {@code nas train} trains the model of a run that has none. */
+  TRAINING("training"),
   /** The model of a search whose training is unfinished. The command that needs it exports it. */
   LATEST("latest"),
   BEST("best"),

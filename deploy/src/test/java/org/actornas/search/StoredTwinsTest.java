@@ -187,14 +187,14 @@ class StoredTwinsTest {
 
   @Test
   void the_winner_of_the_finals_has_its_recorded_perplexity_and_trains_further() throws Exception {
-    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-12"), 4);
+    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-12"));
   }
 
   @Tag("slow")
   @Test
   void a_winner_with_memory_and_adamw_has_its_recorded_perplexity_and_trains_further()
       throws Exception {
-    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-15"), 12);
+    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-15"));
   }
 
   @Tag("slow")
@@ -235,17 +235,17 @@ class StoredTwinsTest {
         .hasSizeGreaterThan(30);
   }
 
-  private void assertThatTheWinnerScoresAndTrains(StoredRuns release, int epochs) throws Exception {
+  private void assertThatTheWinnerScoresAndTrains(StoredRuns release) throws Exception {
     Path run = copy(release, "stored/cell-finished");
     Path result = run.resolve("best/result.json");
 
     assertThat(testPerplexity(release, run))
         .isCloseTo(json(result).path("test_perplexity").asDouble(), withinPercentage(0.01));
 
-    nas("train", "--quiet", run);
+    nas("train", "--quiet", run, "--run-id=next", "--epochs=1");
 
-    assertThat(json(result).path("epochs").asInt()).isEqualTo(epochs);
-    assertThat(run.resolve("best-of-finals-1")).as("the sign of a new training").doesNotExist();
+    assertThat(run.resolveSibling("next/base/weights.npz")).exists();
+    assertThat(run.resolveSibling("next/best/result.json")).exists();
   }
 
   private static double testPerplexity(StoredRuns release, Path model) throws IOException {

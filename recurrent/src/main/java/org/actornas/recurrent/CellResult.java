@@ -258,6 +258,9 @@ record CellResult(
 
   private ValueTable.Row beforeTraining(Summary summary) {
     double best = summary.samples().values().min();
+    if (recipe.trainsFromScratch()) {
+      return new ValueTable.Row("guessing", best, "before this training");
+    }
     return recipe.searches()
         ? new ValueTable.Row("best candidate", best, "shared weights")
         : new ValueTable.Row("base model", best, "before this training");

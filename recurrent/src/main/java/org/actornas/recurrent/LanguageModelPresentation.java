@@ -26,7 +26,6 @@ import org.actornas.recurrent.export.TransformersFiles;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
-import org.actornas.recurrent.report.TrainedBest;
 import org.actornas.recurrent.training.TrainingLength;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CorpusFacts;
@@ -88,6 +87,7 @@ final class LanguageModelPresentation extends CellPresentation {
         ? comparison.choice()
         : run.candidates()
             .findFirst()
+            .filter(any -> !recipe.trainsFromScratch())
             .map(base -> comparison.changeFrom(PERPLEXITY.of(base.result())));
   }
 
@@ -238,7 +238,9 @@ final class LanguageModelPresentation extends CellPresentation {
         .flatMap(CorpusFacts::repetition)
         .filter(repeated -> repeated.warning().isEmpty() && comparison.isPresent())
         .ifPresent(repeated -> notes.add(Diagnostic.note("text-repeats", repeated.sentence())));
-    hardlyTrained(run).filter(any -> recipe.searches()).ifPresent(notes::add);
+    hardlyTrained(run)
+        .filter(any -> recipe.searches() || recipe.trainsFromScratch())
+        .ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && recipe.searches() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
@@ -418,14 +420,9 @@ final class LanguageModelPresentation extends CellPresentation {
     if (Files.isDirectory(lstm) && lstmWins(run)) {
       commands.put("let the LSTM write", generate(run, lstm));
     }
-    List<String> train = new ArrayList<>(List.of("train", run.toString()));
-    int epochs = trainedEpochs(run);
-    if (!recipe.searches()) {
-      train.add("--new-run");
-    } else if (epochs >= recipe.training().limits().maxEpochs()) {
-      train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));
-    }
-    commands.put(isTrained ? "train it further" : "train the best " + noun(), train);
+    commands.put(
+        isTrained ? "train it further" : "train the best " + noun(),
+        List.of("train", run.toString()));
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
   }
@@ -447,14 +444,6 @@ final class LanguageModelPresentation extends CellPresentation {
       return FinalsResult.read(run).map(this::compare).filter(LstmComparison::lstmWins).isPresent();
     } catch (IOException e) {
       return false; // nas show says what is wrong with the file
-    }
-  }
-
-  private static int trainedEpochs(Path run) {
-    try {
-      return TrainedResult.read(run).map(TrainedBest::epochs).orElse(0);
-    } catch (IOException e) {
-      return 0; // nas train says what is wrong with the file
     }
   }
 }

@@ -216,7 +216,8 @@ class RecurrentProblemTest {
                 SeenLines.NONE),
             first.schedule().ofOneModel(),
             first.validation(),
-            new FurtherRecipe(first.recipe(), first.recipe().cells().cell(model(first)), base),
+            new FurtherRecipe(
+                first.recipe(), first.recipe().cells().cell(model(first)), Optional.of(base)),
             first.trainings());
     Workload work = further.load();
     Architecture only = model(further);

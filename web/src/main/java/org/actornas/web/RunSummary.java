@@ -62,10 +62,10 @@ public record RunSummary(
     String submitter,
     boolean bestIsOfSupernet) {
 
-  /** Stands for the strategy in a folder of {@code nas train}, which has no history. */
+  /** Stands for the strategy in a run that trains one model from scratch. */
   private static final String TRAINING = "training";
 
-  /** Stands for the strategy in a run of {@code nas train --new-run}. */
+  /** Stands for the strategy in a run that trains a model further. */
   private static final String FURTHER = "further-training";
 
   public static RunSummary of(Run run) {
@@ -102,12 +102,13 @@ public record RunSummary(
   static RunSummary of(Run folder, RunOutline run) {
     boolean byProgram = run.objectives().span() == Objectives.Span.SEARCH;
     double ofEpochs = run.elapsed().toMillis() / 1000.0;
-    boolean isFurther = RunModel.hasBase(folder.folder());
+    boolean isTraining = RunModel.hasBase(folder.folder());
+    String training = RunModel.isFurther(folder.folder()) ? FURTHER : TRAINING;
     return new RunSummary(
         folder.name(),
         run.state().label(),
         "",
-        isFurther ? FURTHER : run.plan().strategy(),
+        isTraining ? training : run.plan().strategy(),
         run.plan().seed(),
         byProgram ? "" : run.plan().corpus(),
         run.epochs().size(),
@@ -118,7 +119,7 @@ public record RunSummary(
         folder.changed().toString(),
         run.curve(),
         ObjectiveRow.of(run.objectives()),
-        isFurther ? Double.NaN : run.mean(),
+        isTraining ? Double.NaN : run.mean(),
         best(folder.folder(), run),
         byProgram,
         ObjectiveRow.each(run.shown()),
@@ -164,7 +165,8 @@ public record RunSummary(
    */
   private static double best(Path folder, RunOutline run) {
     if (!run.objectives().main().equals(Objective.PERPLEXITY)
-        || Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(folder))) {
+        || (Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(folder))
+            && Files.notExists(RunFile.TRAINING.in(folder)))) {
       return run.best();
     }
     try {

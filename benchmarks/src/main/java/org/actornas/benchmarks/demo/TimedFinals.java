@@ -69,7 +69,7 @@ final class TimedFinals {
         field = best((field.size() + 1) / 2, field, HALVING_SHARE / halvings / field.size());
       }
       Trainer winner = field.get(0);
-      winner.train(TrainingListener.NONE, null, () -> used(winner.progress().steps().taken()) >= 1);
+      winner.train(TrainingListener.NONE, () -> used(winner.progress().steps().taken()) >= 1);
       winner.conclude(TrainingListener.NONE);
       return winner.finish();
     } finally {
@@ -123,6 +123,6 @@ final class TimedFinals {
 
   private void trainFor(Trainer trainer, double share) {
     double until = Math.min(1, used(0) + share);
-    trainer.train(TrainingListener.NONE, null, () -> used(0) >= until);
+    trainer.train(TrainingListener.NONE, () -> used(0) >= until);
   }
 }

@@ -143,8 +143,7 @@ public final class WorthProcess {
             corpus,
             SessionSettings.singleThreaded(),
             System::nanoTime)) {
-      trainer.train(
-          TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= minibatches);
+      trainer.train(TrainingListener.NONE, () -> trainer.progress().steps().taken() >= minibatches);
       trainer.conclude(TrainingListener.NONE);
       return trainer.finish().scores().test().perplexity();
     }

@@ -80,8 +80,7 @@ final class GpuOneStageProcess {
       Rounds.Action train =
           () -> {
             long until = trainer.progress().steps().taken() + STEPS;
-            trainer.train(
-                TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= until);
+            trainer.train(TrainingListener.NONE, () -> trainer.progress().steps().taken() >= until);
           };
       // The later rounds may include the validation after an epoch.
       double before = GpuHostProcess.counter("launches");

@@ -3,13 +3,11 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.cell.Dropouts;
@@ -20,7 +18,6 @@ import org.actornas.recurrent.fit.TextRules;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.speed.CostModel;
-import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.SgdMethod;
@@ -29,7 +26,6 @@ import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TextFiles;
 import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ResolvedConfig;
-import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.CorpusException;
@@ -38,7 +34,7 @@ import org.actornas.text.corpus.SeenLines;
 import org.actornas.text.corpus.Split;
 
 /**
- * A training that goes on from the model of a run with another text. It has a folder of its own.
+ * A training that goes on from the model of a run with the same text or another one.
  *
  * @param cell the model, without its lookup unless the user wants this text in it
  * @param corpus the other text, in the tokens of the model
@@ -52,56 +48,12 @@ record FineTuning(
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
   private static final float SLOWER = 0.3f;
 
-  /** Reads the model from which a run began; empty if it began from scratch. */
-  static Optional<BaseModel> baseOf(Path run, SearchConfig settings) throws CommandException {
+  static BaseModel modelOf(Path run) throws CommandException {
     try {
-      return BaseModel.of(run, settings.corpus().reading());
+      return BaseModel.read(RunFile.BEST.in(run), GivenRun.settings(run).corpus().reading());
     } catch (IOException e) {
       throw unreadable(run, e);
     }
-  }
-
-  /** Whether a configuration names another text than that of a run, and not just its new place. */
-  static boolean isWanted(Path run, SearchConfig settings)
-      throws CommandException, SearchFailedException {
-    if (!Files.exists(RunFile.TRAINING_RESULT.in(run))) {
-      return false;
-    }
-    Optional<String> own = hashOf(run);
-    try {
-      return !own.equals(
-          Optional.of(
-              settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
-    } catch (SearchFailedException e) {
-      if (settings.corpus().reading().isComplete()) {
-        throw e;
-      }
-      return true; // it may have a format that the run's own rules lack
-    }
-  }
-
-  private static Optional<String> hashOf(Path run) throws SearchFailedException {
-    Optional<String> hash = CorpusChecks.hashOfSearch(run);
-    try {
-      hash =
-          hash.isPresent()
-              ? hash
-              : TrainingCheckpoints.corpusIn(RunFile.TRAINING_CHECKPOINTS.in(run));
-    } catch (IOException e) {
-      hash = Optional.empty(); // the model can go on without its checkpoints
-    }
-    return hash;
-  }
-
-  /** Says how to train with a text that is not that of a run. */
-  static String advice(Path run, SearchConfig settings) {
-    String option = settings.corpus().reading().isRaw() ? "--text" : "--data";
-    return Files.exists(RunFile.TRAINING_RESULT.in(run))
-        ? "To go on from the model's weights with this text, in a new folder: "
-            + SuggestedCommand.of("train", run.toString(), option, settings.corpus().path())
-        : "The run has no trained model yet. To train its architecture on this text: "
-            + SuggestedCommand.of(
-                "train", "--architecture", run.toString(), option, settings.corpus().path());
   }
 
   /**
@@ -110,26 +62,16 @@ record FineTuning(
    */
   static FineTuning of(Path run, ResolvedConfig wanted, ArchitectureJson cell, LookupSetting lookup)
       throws CommandException, SearchFailedException {
-    BaseModel base;
-    try {
-      base = BaseModel.read(RunFile.BEST.in(run), GivenRun.settings(run).corpus().reading());
-    } catch (IOException e) {
-      throw unreadable(run, e);
-    }
+    BaseModel base = modelOf(run);
     requireTokens(run, base.lexicon().reading(), wanted);
     ResolvedConfig config =
         withChoices(
-                BaseKeys.without(wanted),
-                TrainingRun.settings(run, wanted.settings())
-                    .slowed(
-                        BaseModel.isIn(run) || !wanted.settings().recipe().searches() ? 1 : SLOWER))
-            .with("nas.facts.text", "")
-            .with("nas.run.warm-start", "");
-    config =
-        unlessGiven(
-            config,
-            "nas.run.directory",
-            run.toAbsolutePath().normalize().resolveSibling("").toString());
+            BaseKeys.without(wanted),
+            TrainingRun.settings(run, wanted.settings())
+                .slowed(
+                    BaseModel.isIn(run) || wanted.settings().corpus().base().isPresent()
+                        ? 1
+                        : SLOWER));
     config = config.with("nas.facts.ignores-tracked-files", false);
     boolean hasText = hasText(run, config, base);
     if (!hasText) {
@@ -168,7 +110,7 @@ record FineTuning(
   /** Reads a text if it is that of the run. */
   private static Optional<Corpus> textOf(Path run, ConfiguredCorpus text, BaseModel base)
       throws SearchFailedException {
-    Optional<String> hash = hashOf(run);
+    Optional<String> hash = TrainingRun.textHash(run);
     try {
       return Optional.of(text.load(Optional.of(base.lexicon())))
           .filter(corpus -> hash.equals(Optional.of(corpus.hash())));
@@ -284,7 +226,9 @@ record FineTuning(
               .formatted(run, model.tokens().label(), model.isRaw() ? "--text" : "--data"));
     }
     String size = "nas.corpus.vocabulary.max-size";
-    if (wanted.source(size).startsWith("--")) {
+    if (wanted.source(size).startsWith("--")
+        && wanted.settings().corpus().maxVocabulary()
+            != GivenRun.settings(run).corpus().maxVocabulary()) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
           "the model of %s keeps its vocabulary, but %s asks for another one. For that, give --architecture %s in place of the run"
@@ -293,7 +237,7 @@ record FineTuning(
   }
 
   /** Writes the values that differ from those of the first run's configuration into the keys. */
-  private static ResolvedConfig withChoices(ResolvedConfig wanted, TrainingSettings chosen) {
+  static ResolvedConfig withChoices(ResolvedConfig wanted, TrainingSettings chosen) {
     ResolvedConfig config = wanted;
     if (!chosen.sizing().equals(wanted.settings().training().sizing())) {
       config = config.with(TRAINING + "embedding-size", chosen.sizing().embedding());

@@ -45,7 +45,7 @@ record LookupSetting(ResolvedConfig config, boolean hasOption) {
     if (model.parts().hasLookup() && isOff()) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it from scratch without the lookup, give nas train --architecture '%s'. Trained weights go on without it with --new-run. To keep the lookup, give --lookup"
+          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it from scratch without the lookup, give nas train --architecture '%s'.  To keep the lookup, give --lookup"
               .formatted(
                   config.isGiven(KEY) ? config.source(KEY) : "--parameters",
                   model,

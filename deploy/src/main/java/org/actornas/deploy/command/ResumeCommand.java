@@ -24,6 +24,7 @@ import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
+import org.actornas.search.evidence.RunModel;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.jspecify.annotations.Nullable;
@@ -145,8 +146,8 @@ final class ResumeCommand implements Callable<Integer> {
     }
     List<String> arguments =
         new ArrayList<>(
-            Run.isTraining(folder)
-                ? List.of("train", "--run=" + folder, "--same-text")
+            Run.isTraining(folder) || (RunModel.hasBase(folder) && !RunModel.isFurther(folder))
+                ? List.of("train", "--run=" + folder, "--resume")
                 : List.of("run", "--resume=" + folder));
     arguments.addAll(changes);
     arguments.addAll(options);

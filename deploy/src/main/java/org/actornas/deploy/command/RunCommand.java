@@ -1,5 +1,7 @@
 package org.actornas.deploy.command;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -76,6 +78,7 @@ final class RunCommand implements Callable<Integer> {
   private final SearchRunner runner;
   private final PrintStream out;
   private final PrintStream err;
+  private List<Appender<ILoggingEvent>> observers = List.of();
 
   @Mixin(name = TextArgument.NAME)
   private TextArgument text = new TextArgument();
@@ -153,7 +156,13 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Runs what another command has created, with that command's options for the output. */
-  int runCreated(LocalRun created, boolean asJson, OutputOptions options) throws Exception {
+  int runCreated(
+      LocalRun created,
+      boolean asJson,
+      OutputOptions options,
+      List<Appender<ILoggingEvent>> logReaders)
+      throws Exception {
+    observers = logReaders;
     json = asJson;
     output = options;
     try (created) {
@@ -217,6 +226,7 @@ final class RunCommand implements Callable<Integer> {
       }
       LoggedDiagnostics said = output.diagnostics(resolved.settings().log(), showsLog, screen::log);
       logging.observe(said);
+      observers.forEach(logging::observe);
       notes.forEach(SettingNotes::log);
       search(prepared, interruption, screen, logging, said);
       return interruption.exitCode();

@@ -23,20 +23,19 @@ final class TrainingOptions extends SourceOptions {
           "Most time for the training of a language model, such as 90s or 5m. The learning rate of AdamW falls to 0 by then.")
   private @Nullable String time;
 
+  @Option(names = "--workers", paramLabel = "N", description = "Number of workers. Default: auto.")
+  private @Nullable String workers;
+
   @Option(names = "--seed", paramLabel = "N", description = "Seed of all random numbers.")
   private @Nullable String seed;
 
-  @Option(
-      names = "--run-id",
-      paramLabel = "NAME",
-      description = "Name of the new folder with --architecture, --new-run, a text or a supernet.")
+  @Option(names = "--run-id", paramLabel = "NAME", description = "Name of the new run.")
   private @Nullable String id;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description =
-          "Folder of all runs, for a new folder with --architecture, another text or a supernet.")
+      description = "Folder of all runs (default with RUN: the folder that has RUN).")
   private @Nullable String directory;
 
   @Override
@@ -44,10 +43,8 @@ final class TrainingOptions extends SourceOptions {
     super.over(sources);
     set(sources, "--epochs", "from-scratch.epochs", epochs);
     set(sources, "--minibatches", "finals.minibatches", minibatches);
-    if (time != null) {
-      set(sources, "--time", "from-scratch.time-budget", time);
-      sources.option("--time " + time, "from-scratch.decay-with-time", true);
-    }
+    set(sources, "--time", "from-scratch.time-budget", time);
+    set(sources, "--workers", "workers.count", workers);
     set(sources, "--seed", "run.seed", seed);
     set(sources, "--run-id", "run.id", id);
     set(sources, "--out", "run.directory", directory);

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.StagedFiles;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
@@ -22,18 +22,17 @@ import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.Choice;
-import org.actornas.recurrent.training.EndReason;
-import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
-import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.migration.StoredTraining;
 import org.actornas.search.text.FailureText;
 
 /** Reads what {@code nas train} has written to a folder. */
@@ -55,11 +54,7 @@ final class TrainingRun {
     }
     return Optional.of(
         new TrainingSummary(
-            GivenArchitecture.best(run).architecture(),
-            result.get(),
-            Optional.empty(),
-            run,
-            origin(run)));
+            GivenArchitecture.best(run).architecture(), result.get(), run, origin(run)));
   }
 
   /** Rejects the folder of a model that was fetched without its run. */
@@ -73,32 +68,32 @@ final class TrainingRun {
     }
   }
 
-  /** Checks that a run has a trained language model. */
-  static void requireModel(Path run, SearchConfig settings)
-      throws CommandException, SearchFailedException {
-    if (settings.text().isEmpty()) {
-      throw new CommandException(
-          ExitCode.USAGE,
-          "--new-run and --submit need a run of a language model, and %s is none".formatted(run));
-    }
-    if (Files.notExists(RunFile.TRAINING_RESULT.in(run))) {
-      throw new CommandException(
-          ExitCode.UNREADABLE_RUN,
-          "%s has no finished model yet. To get one: %s"
-              .formatted(
-                  run,
-                  SuggestedCommand.of(
-                      RunDirectory.isComplete(run) ? "train" : "resume", run.toString())));
+  /** Copies the model of a training into a run, whose own architecture and finals stay. */
+  static void copyModel(Path training, Path run) throws SearchFailedException {
+    try {
+      StagedFiles.write(
+          RunFile.BEST.in(run),
+          RunFile.TRAINING_RESULT.fileName(),
+          empty -> {
+            Path best = RunFile.BEST.in(training);
+            try (Stream<Path> all = Files.walk(best)) {
+              for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Path copy = empty.resolve(best.relativize(file));
+                Files.createDirectories(copy.resolveSibling(""));
+                Files.copy(file, copy);
+              }
+            }
+            Files.deleteIfExists(empty.resolve(RunFile.FINALS_RESULT.fileName()));
+            Files.deleteIfExists(empty.resolve(RunFile.BEST_ARCHITECTURE.fileName()));
+          });
+    } catch (IOException e) {
+      throw LifeCycle.unwritable(run, e);
     }
   }
 
   /** Warns before a training from scratch in a search that is unfinished. */
   static void warnIfUnfinished(Path run, Consumer<String> notes) throws SearchFailedException {
-    if (!RunFile.hasCheckpoints(run)
-        || Run.isTraining(run)
-        || RunDirectory.isComplete(run)
-        || Files.exists(RunFile.TRAINING_CHECKPOINTS.in(run))
-        || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+    if (!RunFile.hasCheckpoints(run) || Run.isTraining(run) || RunDirectory.isComplete(run)) {
       return;
     }
     notes.accept(
@@ -124,31 +119,14 @@ final class TrainingRun {
     }
   }
 
-  /**
-   * Whether {@code nas train} has work in a run that has a result. That of the finals is only a
-   * beginning. Any other is final, unless an option raises the limit that ended it or an extension
-   * was interrupted.
-   */
-  static boolean goesOn(Path run, TrainingResult result, ResolvedConfig wanted) {
-    Identity settings = wanted.settings().trainingOf("");
-    TrainingSettings.Limits limits = wanted.settings().training().limits();
-    Path own = RunFile.TRAINING_CHECKPOINTS.in(run);
-    if (result.ended().equals(EndReason.FINALS_BUDGET.label())) {
-      return Files.exists(own)
-          || new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(run), settings)
-              .progress()
-              .map(end -> end.reheated().reached(limits).isEmpty())
-              .orElse(true);
+  /** The hash of the text on which a run has trained; empty if that is unknown. */
+  static Optional<String> textHash(Path run) throws SearchFailedException {
+    for (Path search : List.of(run, RunFile.TRAINING.in(run))) {
+      if (RunFacts.exist(search)) {
+        return CorpusChecks.hashOfSearch(search);
+      }
     }
-    String stored = RunFile.CONFIG.in(run).toString();
-    boolean isAsked =
-        Stream.of("epochs", "patience", "time-budget")
-            .anyMatch(limit -> !wanted.source("nas.from-scratch." + limit).contains(stored));
-    return new TrainingCheckpoints(own, settings)
-        .progress()
-        .filter(
-            end -> end.epochsDone() > result.epochs() || (isAsked && end.reached(limits).isEmpty()))
-        .isPresent();
+    return StoredTraining.textHash(run);
   }
 
   /** Describes a training run, finished or not. */

@@ -104,7 +104,7 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
   }
 
   /** Looks a value up by its position, because the objective's key has the objective's name. */
-  private static Number number(ILoggingEvent event, String key) {
+  static Number number(ILoggingEvent event, String key) {
     return (Number)
         event.getKeyValuePairs().get(LogEvent.FINALIST_TRAINED.keys().indexOf(key)).value;
   }

@@ -32,18 +32,13 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
 
   /** The result says these. */
   private static final Set<LogEvent> IN_RESULT =
-      Set.of(
-          LogEvent.RESULT_POOR,
-          LogEvent.SEARCH_STOPPED,
-          LogEvent.TRAINING_STOPPED,
-          LogEvent.WINNER_MISSING);
+      Set.of(LogEvent.RESULT_POOR, LogEvent.SEARCH_STOPPED, LogEvent.WINNER_MISSING);
 
   /** A warning without a sentence gets one from its name and its keys. */
   private static final Map<LogEvent, String> SENTENCES =
       Map.ofEntries(
           Map.entry(LogEvent.TEXT_READ, "{note}"),
           Map.entry(LogEvent.SEARCH_RESUMED, "the run continues from its last checkpoint"),
-          Map.entry(LogEvent.TRAINING_RESUMED, "the training continues in epoch {epoch}"),
           Map.entry(
               LogEvent.WARM_STARTED,
               "the search has learned from {used} of the {results} trials in {history}"),

@@ -1,12 +1,13 @@
 package org.actornas.deploy.terminal;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.recurrent.export.TrainingResult;
-import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.runs.json.JsonText;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Prints the epochs of a training run as JSON lines, in the format that a search expects from an
  * evaluation program. {@code loss} is the validation loss, in nats per token.
  */
-public final class TrainingJson implements TrainingListener {
+public final class TrainingJson extends AppenderBase<ILoggingEvent> {
   private final PrintStream out;
   private final @Nullable Double time;
-  private Optional<Epoch> unsaved = Optional.empty();
+
+  /** The lines of the current lease, and those of finished leases that no checkpoint has yet. */
+  private final List<EpochLine> training = new ArrayList<>();
+
+  private final List<EpochLine> unsaved = new ArrayList<>();
 
   private record EpochLine(
       int step,
@@ -44,33 +49,33 @@ public final class TrainingJson implements TrainingListener {
     this.out = out;
   }
 
+  /** Prints an epoch once a checkpoint has it, so that a resumed training does not repeat it. */
   @Override
-  public void epoch(Epoch epoch) {
-    unsaved = Optional.of(epoch);
+  protected void append(ILoggingEvent event) {
+    String name = event.getMessage();
+    if (LogEvent.TRAINING_EPOCH.label().equals(name)) {
+      double best = number(event, "best_perplexity").doubleValue();
+      training.add(
+          new EpochLine(
+              number(event, "epoch").intValue(),
+              Math.log(best),
+              best,
+              number(event, "train_perplexity").doubleValue(),
+              number(event, "seconds").doubleValue(),
+              time));
+    } else if (LogEvent.FINALIST_TRAINED.label().equals(name)) {
+      unsaved.addAll(training);
+      training.clear();
+    } else if (LogEvent.CHECKPOINT_WRITTEN.label().equals(name)
+        || LogEvent.SEARCH_FINISHED.label().equals(name)) {
+      unsaved.forEach(line -> out.println(JsonText.write(line)));
+      unsaved.clear();
+      out.flush();
+    }
   }
 
-  /**
-   * Prints the epoch after its checkpoint is saved, so that every printed epoch is known to be on
-   * disk.
-   */
-  @Override
-  public void checkpoint(Path manifest, Duration took) {
-    unsaved.ifPresent(this::print);
-    unsaved = Optional.empty();
-  }
-
-  private void print(Epoch epoch) {
-    double best = epoch.perplexity().best();
-    out.println(
-        JsonText.write(
-            new EpochLine(
-                epoch.epoch(),
-                Math.log(best),
-                best,
-                epoch.perplexity().train(),
-                epoch.secondsSpent(),
-                time)));
-    out.flush();
+  private static Number number(ILoggingEvent event, String key) {
+    return (Number) event.getKeyValuePairs().get(LogEvent.TRAINING_EPOCH.keys().indexOf(key)).value;
   }
 
   /** Returns the last line, which has the result of the training. */

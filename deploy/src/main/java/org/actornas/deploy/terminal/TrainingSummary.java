@@ -3,7 +3,6 @@ package org.actornas.deploy.terminal;
 import static org.actornas.protocol.trial.Objective.PERPLEXITY;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +18,6 @@ import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.EndReason;
 import org.actornas.recurrent.training.TrainingLength;
-import org.actornas.recurrent.training.TrainingSettings.Limits;
 import org.actornas.runs.Repetition;
 import org.actornas.text.corpus.Quality;
 import org.actornas.text.corpus.TextIndex;
@@ -27,12 +25,9 @@ import org.actornas.text.corpus.TextIndex;
 /**
  * The result of a training run, as text.
  *
- * @param limits the limits of the training; empty for a stored result, because the options of
- *     {@code nas train} may have overridden those of the run
  * @param run the folder of the run
  */
-public record TrainingSummary(
-    RecurrentCell cell, TrainingResult result, Optional<Limits> limits, Path run, Origin origin) {
+public record TrainingSummary(RecurrentCell cell, TrainingResult result, Path run, Origin origin) {
   /** The weights at which a training began. */
   public record Origin(String heading, boolean isFineTuned, boolean repeatsFiles) {
     /** Another model. Its text may have shared a file with this one. */
@@ -48,18 +43,6 @@ public record TrainingSummary(
 
   public static final String REPEATS_FILES =
       "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.";
-
-  /**
-   * Returns the lines that follow the result of a model which began with this validation
-   * perplexity.
-   */
-  public static List<String> afterFineTuning(double before, Path run) {
-    return List.of(
-        "",
-        "On this text, the first model's validation perplexity was %s."
-            .formatted(PERPLEXITY.text(before)),
-        "To let the model write: " + SuggestedCommand.of("generate", run.toString()));
-  }
 
   public List<String> lines(TerminalProbe probe) {
     return Stream.concat(
@@ -104,42 +87,14 @@ public record TrainingSummary(
     return String.format(Locale.ROOT, "  %-21s%10s", name, value);
   }
 
-  /** Names the limit that ended a training run before the end of its last epoch. */
+  /** Names the limit that ended a training before the end of its last epoch. */
   private String ended() {
-    if (result.ended().equals(EndReason.TIME_BUDGET.label())) {
-      return limits
-          .map(
-              known ->
-                  " of %d, cut short by %s = %s"
-                      .formatted(
-                          known.maxEpochs(),
-                          timeLimit(),
-                          text(known.timeBudget().orElse(Duration.ZERO))))
-          .orElse(", cut short by its time limit");
+    if (result.ended().equals(EndReason.MAX_EPOCHS.label())) {
+      return "";
     }
-    if (result.ended().equals(EndReason.NO_GAIN.label())) {
-      return limits
-          .map(
-              known ->
-                  " of %d, because the last %d (from-scratch.patience) were no better"
-                      .formatted(known.maxEpochs(), known.patience()))
-          .orElse(", because the last ones (from-scratch.patience) were no better");
-    }
-    if (limits.filter(Limits::decaysWithTime).isPresent()) {
-      return ", before the end of --time. --epochs allows more";
-    }
-    return result.ended().equals(EndReason.FINALS_BUDGET.label())
-        ? "; the last one may be incomplete"
-        : "";
-  }
-
-  /** Names the key only if the option, which also lets the learning rate decay, has not set it. */
-  private String timeLimit() {
-    return limits.map(Limits::decaysWithTime).orElse(true) ? "--time" : "from-scratch.time-budget";
-  }
-
-  private static String text(Duration budget) {
-    return budget.toMillisPart() == 0 ? budget.toSeconds() + " s" : budget.toMillis() + " ms";
+    return result.ended().equals(EndReason.NO_GAIN.label())
+        ? ", because the last ones (from-scratch.patience) were no better"
+        : "; the last one may be incomplete";
   }
 
   public List<Diagnostic> diagnostics() {
@@ -167,13 +122,7 @@ public record TrainingSummary(
         .length()
         .filter(any -> !origin.isFineTuned())
         .flatMap(TrainingLength::doubt)
-        .map(doubt -> doubt + " " + longer());
-  }
-
-  private String longer() {
-    return result.ended().equals(EndReason.TIME_BUDGET.label())
-        ? "Raise %s.".formatted(timeLimit())
-        : Remedy.SHORT_TRAINING.sentence();
+        .map(doubt -> doubt + " " + Remedy.SHORT_TRAINING.sentence());
   }
 
   private Optional<String> quality() {
@@ -183,7 +132,7 @@ public record TrainingSummary(
               .formatted(
                   result.bits().isPresent() ? "Subword" : "Word",
                   PERPLEXITY.text(result.unigramValidPerplexity()),
-                  longer()));
+                  Remedy.SHORT_TRAINING.sentence()));
     }
     if (result.quality().equals(Quality.GUESSING.label())) {
       return Optional.of(

@@ -92,10 +92,9 @@ class BoundedRunTest {
     TrainingResult before = TrainedResult.whole(run).orElseThrow();
 
     Path file = Files.writeString(folder.resolve("first.conf"), "nas.run.seed = 1");
-    assertThat(nas("train", run.toString(), "--epochs=30", "--config=" + file).err())
-        .contains("the training continues in epoch");
+    nas("train", run.toString(), "--epochs=30", "--config=" + file, "--run-id=next");
 
-    TrainingResult after = TrainedResult.whole(run).orElseThrow();
+    TrainingResult after = TrainedResult.whole(folder.resolve("next")).orElseThrow();
     assertThat(after.parameters()).isEqualTo(before.parameters());
     assertThat(after.validPerplexity()).isLessThan(before.validPerplexity());
   }
@@ -157,8 +156,15 @@ class BoundedRunTest {
   void a_size_for_nas_train_lifts_the_bound() throws IOException {
     Path run = SmallRuns.copy(shared.resolve("run"), folder.resolve("run"));
 
-    nas("train", run.toString(), "--epochs=1", "--set=from-scratch.hidden-size=20");
+    nas(
+        "train",
+        run.toString(),
+        "--epochs=1",
+        "--set=from-scratch.hidden-size=20",
+        "--run-id=next");
 
-    assertThat(run.resolve("best/model.py")).content().contains("EMBEDDING = 20", "HIDDEN = 20");
+    assertThat(folder.resolve("next/best/model.py"))
+        .content()
+        .contains("EMBEDDING = 20", "HIDDEN = 20");
   }
 }

@@ -3,8 +3,6 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,25 +136,16 @@ class FinalsRunTest {
   }
 
   @Test
-  void nas_train_continues_the_winner_and_more_epochs_extend_a_finished_training()
-      throws IOException {
+  void nas_train_goes_on_from_the_winner_in_a_new_run() throws IOException {
     Path run = copy();
     TrainingResult ofFinals = result(run);
 
-    assertThat(nas("train", "--run", run.toString(), "--epochs=1").err())
-        .contains("already trained");
+    String output = nas("train", "--run", run.toString(), "--json", "--run-id=next").out();
 
-    String output = nas("train", "--run", run.toString(), "--json").out();
-    JsonNode epoch = new ObjectMapper().readTree(output.lines().findFirst().orElseThrow());
-    assertThat(epoch.required("step").asInt()).isEqualTo(ofFinals.epochs());
-    assertThat(epoch.required("loss").asDouble())
-        .isLessThanOrEqualTo(Math.log(ofFinals.validPerplexity()));
-    assertThat(result(run).epochs()).isEqualTo(12);
-    assertThat(result(run).validPerplexity()).isLessThanOrEqualTo(ofFinals.validPerplexity());
-    assertThat(nas("train", "--run", run.toString()).err()).contains("already trained");
-    assertThat(nas("train", "--run", run.toString(), "--json", "--epochs=13").out())
-        .startsWith("{\"step\":13");
-    assertThat(result(run).epochs()).isEqualTo(13);
+    assertThat(output).startsWith("{\"step\":1,");
+    assertThat(run.resolveSibling("next/base/weights.npz")).exists();
+    assertThat(result(run.resolveSibling("next")).epochs()).isEqualTo(12);
+    assertThat(result(run)).isEqualTo(ofFinals);
   }
 
   @Test
@@ -164,11 +153,16 @@ class FinalsRunTest {
     Path run = copy();
 
     assertThat(
-            nas("train", "--run", run.toString(), "--epochs=1", "--set=from-scratch.hidden-size=6")
+            nas(
+                    "train",
+                    run.toString(),
+                    "--epochs=1",
+                    "--run-id=small",
+                    "--set=from-scratch.hidden-size=6")
                 .err())
-        .contains("the earlier model has moved", "hidden-size has changed from 8 to 6");
-    assertThat(result(run).epochs()).isEqualTo(1);
-    assertThat(run.resolve("best-of-finals-1/weights.npz"))
+        .contains("trains from scratch");
+    assertThat(result(run.resolveSibling("small")).epochs()).isEqualTo(1);
+    assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
   }
 

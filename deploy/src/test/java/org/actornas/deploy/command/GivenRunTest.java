@@ -113,8 +113,8 @@ class GivenRunTest {
     String training = folder.resolve("t").toString();
 
     assertThat(SmallSearch.plain("resume", training, "--epochs=3", "--json").out())
-        .contains("\"epochs\":3");
-    assertThat(SmallSearch.plain("train", training).err()).contains("already trained");
+        .contains("\"epochs\":1");
+    assertThat(SmallSearch.plain("resume", training).err()).contains("already trained");
     assertThat(SmallSearch.plain("train", training, "--run=other").err()).contains("takes one run");
   }
 

@@ -177,9 +177,7 @@ class OneStageRunTest {
         .as("the untrained policy already prefers the default")
         .anyMatch(line -> line.startsWith("untrained,gate,0.8"));
     assertThat(nas("train", copy, "--epochs=2", "--verbose"))
-        .contains("training-resumed", "+ lookup")
-        .doesNotContain("best_perplexity=infinite");
-    assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
+        .contains("further training", "+ lookup");
   }
 
   @Tag("integration")

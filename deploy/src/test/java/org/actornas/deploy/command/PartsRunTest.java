@@ -96,8 +96,8 @@ class PartsRunTest {
     assertThat(run.resolve("figures/table1.csv"))
         .content()
         .contains("around the cell,performance", ",,-0.064,,+0.004");
-    assertThat(nas("train", run, "--epochs=3")).contains("+ copying");
-    assertThat(run.resolve("best-of-finals-1")).doesNotExist();
+    assertThat(nas("train", run, "--epochs=3"))
+        .containsPattern("further training of .*\\+ copying");
   }
 
   @Test
@@ -158,8 +158,6 @@ class PartsRunTest {
         .contains("as a rival of the best final candidate");
     assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(run.resolve("best/yardstick/weights.npz"));
-    assertThat(nas("train", run, "--epochs=2")).contains("trained from scratch lstm ");
-    assertThat(nas("train", run, "--epochs=3")).contains("epochs 3");
-    assertThat(run.resolve("best-of-finals-1")).doesNotExist();
+    assertThat(nas("train", run, "--epochs=2")).contains("further training of lstm");
   }
 }

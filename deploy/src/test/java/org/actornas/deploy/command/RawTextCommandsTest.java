@@ -167,8 +167,7 @@ class RawTextCommandsTest {
   void the_run_finds_its_text_again_to_train_further(@TempDir Path folder) throws IOException {
     Path copy = SmallRuns.copy(run, folder.resolve("copy"));
 
-    assertThat(nas("train", copy, "--epochs=3").out()).contains("bits per byte, gzip");
-    assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
+    assertThat(nas("train", copy, "--epochs=3").out()).contains("before this training");
   }
 
   @ParameterizedTest

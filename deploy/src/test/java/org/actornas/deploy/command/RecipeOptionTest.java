@@ -71,13 +71,13 @@ class RecipeOptionTest {
 
     assertThat(
             SmallSearch.plain("train", run, "--epochs=1", "--set=from-scratch.batch-size=2").err())
-        .startsWith("recipe bounded: sizes that fill 5,000 parameters, AdamW");
+        .containsPattern("recipe bounded: .* sizes that fill 5,000 parameters, AdamW");
   }
 
   @Test
   void a_training_without_a_run_takes_a_recipe() throws IOException {
     assertThat(nas("train", "--architecture=lstm --recipe=parts --parameters=5k --epochs=1").err())
-        .startsWith("recipe parts: sizes that fill 5,000 parameters, AdamW");
+        .startsWith("recipe parts: training of lstm, sizes that fill 5,000 parameters, AdamW");
   }
 
   @Test

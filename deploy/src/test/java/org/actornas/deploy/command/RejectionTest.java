@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.recurrent.TrainedResult;
 import org.actornas.search.SmallRuns;
+import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,9 +101,7 @@ class RejectionTest {
 
   @Test
   void a_training_whose_settings_have_changed_is_not_resumed() throws IOException {
-    assertThat(SmallSearch.nas(folder, "train", "--architecture=1", "--run-id=t").code()).isZero();
-    Path run = folder.resolve("t");
-    Files.delete(run.resolve("best").resolve("result.json"));
+    Path run = StoredRuns.named("format-10").copy("stored/train-killed", folder);
     Map<Path, String> before = contents(run);
 
     Ended ended =
@@ -186,9 +186,11 @@ class RejectionTest {
   }
 
   @Test
-  void a_training_has_its_own_epochs_and_says_what_cut_it_short() throws IOException {
+  void a_training_has_its_own_epochs_and_time() throws IOException {
     Ended epochs = SmallSearch.nas(folder, "train", "--architecture=1", "--run-id=e", "--epochs=3");
-    assertThat(epochs.out()).containsPattern("epochs +3\\R");
+    assertThat(epochs.code()).as(epochs.err()).isZero();
+    assertThat(SmallSearch.plain("show", folder.resolve("e").toString()).out())
+        .containsPattern("epochs +3\\R");
 
     Ended budget =
         SmallSearch.nas(
@@ -200,8 +202,7 @@ class RejectionTest {
             "--set=from-scratch.patience=0",
             "--set=from-scratch.time-budget=1 s");
     assertThat(budget.code()).as(budget.err()).isZero();
-    assertThat(budget.out())
-        .containsPattern("epochs +\\d+ of 100000, cut short by from-scratch.time-budget = 1 s");
+    assertThat(TrainedResult.whole(folder.resolve("b")).orElseThrow().epochs()).isLessThan(100_000);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.search.StoredRuns;
 import org.actornas.search.lifecycle.FolderLock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -117,9 +118,7 @@ class StudyCommandTest {
 
     assertThat(first.code()).as(first.err()).isZero();
     assertThat(again.code()).as(again.err()).isZero();
-    assertThat(folder.resolve("t").resolve("logs").resolve("train.jsonl"))
-        .content()
-        .contains("training-resumed");
+    assertThat(again.err()).contains("already trained");
     assertThat(first.out()).endsWith(again.out().lines().reduce((a, b) -> b).orElseThrow() + "\n");
     assertThat(other.code()).isEqualTo(ExitCode.CONFIGURATION.code());
   }
@@ -147,24 +146,13 @@ class StudyCommandTest {
   }
 
   @Test
-  void a_trained_cell_is_not_trained_again() throws IOException {
-    Path run = results().get(0).resolve("../..").normalize();
-
-    Ended again = SmallSearch.plain("train", "--run", run.toString());
-
-    assertThat(again.code()).isZero();
-    assertThat(again.out()).contains("trained from scratch");
-    assertThat(again.err()).contains("is already trained");
-  }
-
-  @Test
   void any_cell_can_be_trained_in_a_folder_of_its_own() throws IOException {
     Ended trained =
         SmallSearch.nas(folder, "train", "--architecture", CELL, "--run-id", "cell", "--quiet");
 
     assertThat(trained.code()).as(trained.err()).isZero();
     assertThat(folder.resolve("cell").resolve("best").resolve("result.json")).exists();
-    assertThat(trained.out()).contains("trained from scratch   " + CELL);
+    assertThat(trained.out()).contains(CELL);
   }
 
   @ParameterizedTest
@@ -204,9 +192,7 @@ class StudyCommandTest {
 
   @Test
   void a_damaged_checkpoint_is_reported_with_its_folder() throws IOException {
-    SmallSearch.nas(folder, "train", "--architecture", CELL, "--run-id", "broken", "--quiet");
-    Path training = folder.resolve("broken");
-    Files.delete(training.resolve("best").resolve("result.json"));
+    Path training = StoredRuns.named("format-10").copy("stored/train-killed", folder);
     Path checkpoints = training.resolve("checkpoints").resolve("from-scratch");
     try (Stream<Path> files = Files.list(checkpoints)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".bin")).toList()) {
@@ -302,7 +288,7 @@ class StudyCommandTest {
   }
 
   private static List<Path> results() throws IOException {
-    try (Stream<Path> files = Files.walk(study)) {
+    try (Stream<Path> files = Files.walk(study, 3)) {
       return files.filter(file -> file.endsWith("result.json")).toList();
     }
   }

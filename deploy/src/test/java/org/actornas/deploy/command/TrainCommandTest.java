@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.ConfigSources;
@@ -29,7 +30,11 @@ class TrainCommandTest {
   @ValueSource(strings = {"demo", "ptb-small", "paper"})
   void a_cell_is_trained_with_the_hidden_size_of_its_search_unless_another_is_set(String preset)
       throws InvalidConfigException {
-    ConfigSources sources = new ConfigSources().preset(preset).assignment("model.hidden-size=24");
+    ConfigSources sources =
+        new ConfigSources()
+            .preset(preset)
+            .assignment("run.recipe=fixed")
+            .assignment("model.hidden-size=24");
 
     ResolvedConfig search = sources.resolve();
     assertThat(search.settings().training().sizing().givenHidden()).hasValue(24);
@@ -40,14 +45,43 @@ class TrainCommandTest {
   }
 
   @Test
-  void a_training_says_that_its_size_is_not_that_of_the_search() throws IOException {
-    String run = SmallSearch.run(folder, "random").toString();
+  void a_run_without_a_model_gets_one_and_keeps_it_when_it_trains_further() throws IOException {
+    Path run = SmallSearch.run(folder, "random");
+    succeeds("train", run.toString());
+    byte[] weights = Files.readAllBytes(run.resolve("best/weights.npz"));
+    assertThat(succeeds("show", run.toString())).contains("best cell", "trained from scratch");
+    assertThat(succeeds("generate", run.toString())).isNotBlank();
 
-    Ended trained = SmallSearch.plain("train", "--run", run, "--set=from-scratch.hidden-size=6");
+    succeeds("train", run.toString(), "--run-id=next");
 
-    assertThat(trained.err())
-        .contains("model.hidden-size = 8, but the training uses from-scratch.hidden-size = 6");
-    assertThat(SmallSearch.plain("show", run).out()).contains("best cell", "trained from scratch");
+    assertThat(run.resolve("best/weights.npz")).hasBinaryContent(weights);
+    assertThat(folder.resolve("next/base/weights.npz")).exists();
+    assertThat(folder.resolve("next/best/result.json")).exists();
+  }
+
+  @Test
+  void a_training_from_scratch_follows_the_schedule_of_sgd_and_ends_by_its_patience()
+      throws IOException {
+    Ended ended =
+        SmallSearch.nas(
+            folder,
+            "train",
+            "--architecture=1",
+            "--run-id=t",
+            "--json",
+            "--workers=1",
+            "--epochs=200",
+            "--set=from-scratch.patience=1",
+            "--set=from-scratch.average-after=0",
+            "--set=from-scratch.learning-rate.initial=2",
+            "--set=from-scratch.learning-rate.decay=0.5",
+            "--set=from-scratch.learning-rate.decay-after-epoch=1");
+
+    assertThat(ended.code()).as(ended.err()).isZero();
+    assertThat(ended.err()).containsPattern("training-epoch epoch=2 .* learning_rate=1 ");
+    TrainingResult result = TrainedResult.whole(folder.resolve("t")).orElseThrow();
+    assertThat(result.ended()).isEqualTo("no-gain");
+    assertThat(ended.out()).startsWith("{\"step\":1,").hasLineCount(result.epochs() + 1);
   }
 
   private String succeeds(String... words) {
@@ -64,7 +98,7 @@ class TrainCommandTest {
   void each_kind_of_training_is_listed_and_reported_with_its_latest_value() throws Exception {
     String search = SmallSearch.run(folder, "random").toString();
     String team = folder.resolve("team").toString();
-    assertThat(SmallSearch.plain("train", search, "--new-run").err()).contains("no finished model");
+    assertThat(SmallSearch.plain("train", search, "--submit").err()).contains("a trained model");
     succeeds("train", search);
     String before = value("run-random");
 
@@ -78,10 +112,10 @@ class TrainCommandTest {
     assertThat(succeeds("ls", folder.toString()))
         .containsPattern("run-random .* perplexity " + before)
         .containsPattern("team +finished +further-training .* " + value("team"))
-        .containsPattern("alone +finished +training .* " + value("alone"));
+        .containsPattern("alone +finished +further-training .* " + value("alone"));
     assertThat(succeeds("report", folder.resolve("alone").toString())).contains(value("alone"));
     assertThat(SmallSearch.plain("resume", team, "--epochs=9").err())
-        .contains("is complete", "--new-run");
+        .contains("is complete", "nas train");
     assertThat(SmallSearch.plain("train", team + "/best").err()).contains("--as-run");
   }
 
@@ -97,36 +131,26 @@ class TrainCommandTest {
   }
 
   @Test
-  void a_trained_run_shows_its_result_without_its_text_and_checkpoints() throws IOException {
+  void a_repeated_command_shows_the_result_and_more_epochs_train_in_a_new_run() throws IOException {
     Ended first = SmallSearch.nas(folder, "train", "--architecture=1 0 3", "--run-id=t", "--json");
-    Path run = folder.resolve("t");
-    Path result = run.resolve("best/result.json");
+    Path result = folder.resolve("t/best/result.json");
     String written = Files.readString(result);
-    Disk.deleteAll(folder.resolve("text"));
-    Disk.deleteAll(run.resolve("checkpoints"));
 
-    Ended json = SmallSearch.plain("train", "--run=" + run, "--json");
-    Ended text = SmallSearch.plain("train", "--run=" + run, "--epochs=9");
-    Ended shown = SmallSearch.plain("show", run.toString());
+    Ended again = SmallSearch.nas(folder, "train", "--architecture=1 0 3", "--run-id=t", "--json");
+    Ended longer =
+        SmallSearch.nas(folder, "train", "--architecture=1 0 3", "--run-id=t", "--epochs=3");
+    Ended other = SmallSearch.nas(folder, "train", "--architecture=1 0 2", "--run-id=t");
 
-    assertThat(json.code()).as(json.err()).isZero();
-    assertThat(json.out()).containsPattern("\"parameters\":\\d+");
-    assertThat(first.out()).endsWith(json.out());
-    assertThat(text.code()).isZero();
-    assertThat(text.err()).contains("is already trained", "pass a higher limit");
-    assertThat(text.out()).contains("trained from scratch   1 0 3").containsPattern("epochs +2\\R");
-    assertThat(shown.out().strip()).isEqualTo(text.out().strip());
+    assertThat(again.err()).contains("is already trained");
+    assertThat(again.out()).containsPattern("\"parameters\":\\d+");
+    assertThat(first.out()).endsWith(again.out());
+    assertThat(longer.out()).as(longer.err()).contains("before this training");
+    assertThat(other.err()).contains("a run named 't' exists");
     assertThat(result).hasContent(written);
-    assertThat(SmallSearch.plain("train", "--run=" + run, "--epochs=many").code())
-        .isEqualTo(ExitCode.CONFIGURATION.code());
 
     Files.writeString(result, "{}");
-    Ended damaged = SmallSearch.plain("train", "--run=" + run);
+    Ended damaged = SmallSearch.plain("train", "--run=" + folder.resolve("t"));
     assertThat(damaged.code()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
     assertThat(damaged.err()).contains(result.toString());
-
-    Files.delete(result);
-    assertThat(SmallSearch.plain("show", run.toString()).out())
-        .contains("unfinished", "1 0 3", "nas resume ");
   }
 }

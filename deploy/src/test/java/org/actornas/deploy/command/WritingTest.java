@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.recurrent.export.BaseModel;
+import org.actornas.recurrent.TrainedResult;
 import org.actornas.search.SmallRuns;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
@@ -94,6 +94,7 @@ class WritingTest {
             "--run-id",
             name,
             "--seed=1",
+            "--workers=1",
             "--parameters=15k",
             "--set=from-scratch.epochs=4",
             "--set=from-scratch.batch-size=8",
@@ -281,11 +282,18 @@ class WritingTest {
     nas("train", book, "--text", sequel, "--run-id=two", "--epochs=1");
     assertThat(bits(two, first)).as("it has not forgotten the first text yet").isLessThan(1);
     Files.move(sequel, folder.resolve("moved.txt"));
-    assertThat(nas("train", two, "--text", folder.resolve("moved.txt"), "--epochs=20").out())
-        .contains(two.resolve("best").toString())
+    assertThat(
+            nas(
+                    "train",
+                    two,
+                    "--text",
+                    folder.resolve("moved.txt"),
+                    "--epochs=20",
+                    "--run-id=three")
+                .err())
         .doesNotContain("The first model");
 
-    assertThat(written(two, "--prompt=The king", "--temperature=0"))
+    assertThat(written(two.resolveSibling("three"), "--prompt=The king", "--temperature=0"))
         .startsWith("The king greeted the");
     assertThat(book.resolve("best/weights.npz")).hasBinaryContent(weights);
   }
@@ -316,30 +324,22 @@ class WritingTest {
   }
 
   @Test
-  void a_time_ends_the_training_and_lowers_its_rate(@TempDir Path folder) throws IOException {
+  void a_time_ends_the_training(@TempDir Path folder) throws IOException {
     Path sequel = Files.writeString(folder.resolve("sequel.txt"), story(7, 300, "saw", "\n"));
 
-    String rows =
-        nas(
-                "train",
-                book,
-                "--text",
-                sequel,
-                "--out",
-                folder,
-                "--time=2s",
-                "--epochs=100000",
-                "--set=from-scratch.adamw.learning-rate=0.1")
-            .out();
+    nas(
+        "train",
+        book,
+        "--text",
+        sequel,
+        "--out",
+        folder,
+        "--run-id=t",
+        "--time=2s",
+        "--epochs=100000");
 
     assertThat(tried("train", book, "--text", sequel, "--time=300").err()).contains("needs a unit");
-    assertThat(rows).contains("cut short by --time = 2 s");
-    List<Double> rates =
-        rows.lines()
-            .filter(row -> row.matches(" +\\d+ .*"))
-            .map(row -> Double.valueOf(row.strip().split(" +")[4]))
-            .toList();
-    assertThat(rates.get(rates.size() - 1)).isLessThan(0.9 * rates.get(0));
+    assertThat(TrainedResult.whole(folder.resolve("t")).orElseThrow().epochs()).isLessThan(100_000);
   }
 
   @Test
@@ -360,8 +360,8 @@ class WritingTest {
                     "--time=1m",
                     "--epochs=1",
                     "--set=corpus.splits=spread")
-                .out())
-        .contains("The first model has trained on a part", "before the end of --time");
+                .err())
+        .contains("The first model has trained on a part");
   }
 
   @Test
@@ -411,8 +411,7 @@ class WritingTest {
             ended ->
                 assertThat(ended.err())
                     .contains("1 changed (1.txt); 1 new (4.txt); 1 missing (3.txt)."));
-    assertThat(tried("resume", training, "--text", folder, "--epochs=2").err())
-        .contains("1 changed");
+
     assertThat(tried("train", training, "--text", folder).err())
         .contains("has trained on a part", "corpus.splits=spread");
   }
@@ -432,12 +431,7 @@ class WritingTest {
     nas("train", folder.resolve("next"), "--epochs=2");
 
     nas("corpus", "--config", first.resolve("config.conf"), "--out", folder.resolve("a"));
-    Corpus next =
-        GivenRun.settings(folder.resolve("next"))
-            .corpus()
-            .load(
-                FineTuning.baseOf(folder.resolve("next"), GivenRun.settings(first))
-                    .map(BaseModel::lexicon));
+    Corpus next = GivenRun.settings(folder.resolve("next")).corpus().load();
     for (Split split : List.of(Split.VALID, Split.TEST)) {
       assertThat(new TextDecoder(next.lexicon()).text(next.tokens(split)).lines())
           .isNotEmpty()
@@ -492,8 +486,7 @@ class WritingTest {
 
     for (List<Object> model :
         List.<List<Object>>of(
-            List.of(first, off),
-            List.of(first, "--epochs=9", off),
+            List.of(first, "--parameters=30k", off),
             List.of("--architecture=lstm + lookup 64", "--text", secret, "--out", folder, off))) {
       SmallSearch.Ended ended = tried(Stream.concat(Stream.of("train"), model.stream()).toArray());
 

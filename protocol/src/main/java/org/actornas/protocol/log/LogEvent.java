@@ -534,16 +534,6 @@ public enum LogEvent implements Labelled {
           + " command. It ends at once with `exit_code`. The line includes the stack trace. The"
           + " event is missing if the JVM or the kernel ends the process first. If a GPU runs out"
           + " of memory, the event is `worker-failed`."),
-  TRAINING_STARTED(
-      Level.INFO,
-      List.of("architecture", "parameters", "epochs", "seed"),
-      "`nas train` starts to train a model. `epochs` is the maximum number of"
-          + " epochs, and `parameters` is the number of weights."),
-  TRAINING_RESUMED(
-      Level.INFO,
-      List.of("epoch", "best_perplexity"),
-      "A training run continues at the beginning of `epoch`, from its newest intact"
-          + " checkpoint."),
   TRAINING_EPOCH(
       Level.INFO,
       List.of(
@@ -561,25 +551,7 @@ public enum LogEvent implements Labelled {
   MODEL_SET_ASIDE(
       Level.INFO,
       List.of("folder", "reason"),
-      "The chosen model has moved to `folder`, because the search gets more epochs, or because"
-          + " `nas train` cannot continue it and begins with new weights."),
-  TRAINING_DIVERGED(
-      Level.WARN,
-      List.of("epoch", "perplexity", "vocabulary", "remedy"),
-      "After this epoch, the model is no better than guessing words at random. The warning"
-          + " is not repeated while this remains true. `vocabulary` is the vocabulary size."
-          + " `remedy` lists the settings to lower."),
-  TRAINING_STEP_DROPPED(
-      Level.WARN,
-      List.of("epoch", "step", "loss", "gradient_norm"),
-      "A training step was dropped because its loss or gradient was not finite."),
-  TRAINING_STOPPED(
-      Level.WARN, List.of("epoch"), "The user stopped the training run. It can be resumed."),
-  TRAINING_FINISHED(
-      Level.INFO,
-      List.of("perplexity", "test_perplexity", "epochs", "reason", "seconds"),
-      "The best weights were scored on the test split and exported. `reason` is"
-          + " `max-epochs`, `no-gain` or `time-budget`."),
+      "The chosen model has moved to `folder`, because the search gets more epochs."),
   CHECKPOINT_WRITTEN(
       Level.DEBUG,
       List.of("file", "seconds"),

@@ -156,4 +156,12 @@ public interface Recipe {
   Wording wording(boolean hasFinals);
 
   FinalsModels models(FinalsResult finals);
+
+  /**
+   * Whether the run trains one given model from random weights. That training follows the schedule
+   * of its optimizer, and ends at the limits in {@link #training}.
+   */
+  default boolean trainsFromScratch() {
+    return false;
+  }
 }

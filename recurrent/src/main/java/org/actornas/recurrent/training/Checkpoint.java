@@ -25,10 +25,4 @@ public record Checkpoint(
     WeightSet weights,
     @Nullable WeightSet averages,
     @Nullable WeightSet best,
-    List<WeightSet> moments) {
-
-  /** Returns the state from which a training continues after the finals. */
-  public Checkpoint reheated() {
-    return new Checkpoint(progress.reheated(), carry, bestScore, weights, averages, best, moments);
-  }
-}
+    List<WeightSet> moments) {}

@@ -1,11 +1,6 @@
 package org.actornas.recurrent.training;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -32,17 +27,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Trains one model, from random weights or from those that it {@linkplain #inherit inherits}. Each
- * epoch ends with a validation and a checkpoint. At the end, {@link #finish} scores the best
- * weights once on the test split.
+ * epoch ends with a validation. At the end, {@link #finish} scores the best weights once on the
+ * test split.
  *
  * <p>Close the trainer to free its native memory. This class is not thread-safe. Training is
  * bit-for-bit reproducible, given the same settings, cell, corpus and thread count. Stopping and
- * resuming does not change the result. With a time budget, the weights also depend on the speed of
- * the machine.
+ * resuming does not change the result.
  */
 public final class Trainer implements AutoCloseable {
-  /** The number of steps between two reports to the listener. */
-  public static final int REPORT_STEPS = 100;
 
   private static final double NANOS = 1e9;
 
@@ -87,7 +79,7 @@ public final class Trainer implements AutoCloseable {
   /**
    * Builds the model and draws its initial weights.
    *
-   * @param nanoTime a clock such as {@code System::nanoTime}, for the time budget and the reports
+   * @param nanoTime a clock such as {@code System::nanoTime}, for the reports
    * @throws org.actornas.text.corpus.CorpusException if a split is too short
    */
   public Trainer(
@@ -268,34 +260,23 @@ public final class Trainer implements AutoCloseable {
   /**
    * Trains until a limit is reached or a stop is requested. Call this method again to continue.
    *
-   * @param checkpoints the place to save a checkpoint after each epoch and after a stop; null to
-   *     save none
    * @param stopRequested polled before each step
-   * @throws UncheckedIOException if a checkpoint cannot be written
    */
-  public EndReason train(
-      TrainingListener listener,
-      @Nullable TrainingCheckpoints checkpoints,
-      BooleanSupplier stopRequested) {
+  public EndReason train(TrainingListener listener, BooleanSupplier stopRequested) {
     double before = progress.secondsSpent();
     long started = nanoTime.getAsLong();
     DoubleSupplier spent = () -> before + (nanoTime.getAsLong() - started) / NANOS;
-    Optional<EndReason> end = reachedLimit(spent.getAsDouble());
-    while (end.isEmpty()) {
-      boolean isDone = trainEpoch(listener, stopRequested, spent);
-      save(checkpoints, listener);
-      end = isDone ? reachedLimit(spent.getAsDouble()) : Optional.of(EndReason.STOPPED);
+    boolean goesOn = true;
+    while (goesOn && !hasEnded()) {
+      goesOn = trainEpoch(listener, stopRequested, spent);
     }
-    ended = end.get();
+    ended = progress.reached(settings.limits()).orElse(EndReason.STOPPED);
     return ended;
   }
 
-  private Optional<EndReason> reachedLimit(double seconds) {
-    // an epoch that the budget cut short counts as done, so it can also reach the other limits
-    long wholeEpochs = progress.steps().taken() / training.minibatchCount(settings.sizes().steps());
-    return wholeEpochs < progress.epochsDone() && settings.limits().isOutOfTime(seconds)
-        ? Optional.of(EndReason.TIME_BUDGET)
-        : progress.spent(seconds).reached(settings.limits());
+  /** Whether the training has reached one of the limits in its settings. */
+  public boolean hasEnded() {
+    return progress.reached(settings.limits()).isPresent();
   }
 
   /**
@@ -311,14 +292,9 @@ public final class Trainer implements AutoCloseable {
         progress = progress.spent(spent.getAsDouble());
         return false;
       }
-      if (progress.pass().tokens() > 0 && settings.limits().isOutOfTime(spent.getAsDouble())) {
-        break;
-      }
-      tokens += trainStep(listener, spent);
+
+      tokens += trainStep(listener);
       listener.step(progress.epoch(), (double) progress.pass().position() / training.length());
-      if (progress.steps().taken() % REPORT_STEPS == 0) {
-        listener.steps(progress.steps().taken(), progress.trainPerplexity());
-      }
     }
     double seconds = (nanoTime.getAsLong() - started) / NANOS;
     endEpoch(listener, seconds <= 0 ? 0 : tokens / seconds, spent);
@@ -326,7 +302,7 @@ public final class Trainer implements AutoCloseable {
   }
 
   /** Trains on one minibatch and returns the number of its tokens. */
-  private int trainStep(TrainingListener listener, DoubleSupplier spent) {
+  private int trainStep(TrainingListener listener) {
     int position = progress.pass().position();
     int steps = settings.sizes().steps();
     long taken = progress.steps().taken();
@@ -338,7 +314,7 @@ public final class Trainer implements AutoCloseable {
           () -> minibatch(position + positions, joint == null ? taken + 1 : joint.afterStep()));
     }
     double warming = settings.method().warming(updates);
-    float rate = progress.learningRate() * (float) (warming * cooling(taken, spent));
+    float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
     TrainingStep step =
         joint == null
             ? model.train(minibatch, carry, rate, updates)
@@ -350,9 +326,9 @@ public final class Trainer implements AutoCloseable {
     carry = step.carry();
     listener.learned(step.loss(), joint == null ? rate : joint.rate(rate));
     if (!step.applied()) {
-      listener.dropped(
-          progress.epoch(), progress.steps().taken() - 1, step.loss(), step.gradientNorm());
-    } else if (progress.averaging()) {
+      return minibatch.targets().length;
+    }
+    if (progress.averaging()) {
       model.average(progress.steps().averaged());
     } else if (previewed > 0) {
       model.average(++previewed);
@@ -371,18 +347,6 @@ public final class Trainer implements AutoCloseable {
     Minibatch whole =
         joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     return whole.droppingWindows(settings.regularization().windowDropout(), updates(taken));
-  }
-
-  private double cooling(long step, DoubleSupplier seconds) {
-    double bySteps = cooling.applyAsDouble(step);
-    return settings.limits().decaysWithTime()
-        ? Math.min(
-            bySteps,
-            settings
-                .method()
-                .cooling(any -> settings.limits().timeLeft(seconds.getAsDouble()))
-                .applyAsDouble(step))
-        : bySteps;
   }
 
   /** Validates the weights, and keeps them if they are the best so far. */
@@ -449,7 +413,7 @@ public final class Trainer implements AutoCloseable {
 
   /** Ends the training of a finalist. Validates the weights if an epoch is under way. */
   public void conclude(TrainingListener listener) {
-    ended = EndReason.FINALS_BUDGET;
+    ended = progress.reached(settings.limits()).orElse(EndReason.FINALS_BUDGET);
     if (progress.pass().position() > 0 || skipsValidation(progress.epochsDone())) {
       progress = progress.validated(validate(listener).perplexity());
     }
@@ -487,25 +451,12 @@ public final class Trainer implements AutoCloseable {
                 before.trainPerplexity(), score.perplexity(), bestScore.perplexity()),
             before.learningRate()
                 * (float)
-                    cooling(
+                    cooling.applyAsDouble(
                         (long) before.epochsDone()
-                            * training.minibatchCount(settings.sizes().steps()),
-                        before::secondsSpent),
+                            * training.minibatchCount(settings.sizes().steps())),
             tokensPerSecond,
             before.averaging(),
             progress.secondsSpent()));
-  }
-
-  private void save(@Nullable TrainingCheckpoints checkpoints, TrainingListener listener) {
-    if (checkpoints != null) {
-      try {
-        long began = nanoTime.getAsLong();
-        Path manifest = checkpoints.save(checkpoint());
-        listener.checkpoint(manifest, Duration.ofNanos(nanoTime.getAsLong() - began));
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot write a checkpoint: " + e.getMessage(), e);
-      }
-    }
   }
 
   /**

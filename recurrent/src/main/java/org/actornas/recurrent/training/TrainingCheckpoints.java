@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
@@ -139,33 +138,15 @@ public final class TrainingCheckpoints {
         .flatMap(Restored::value);
   }
 
-  /**
-   * Reads only the progress, and needs no text.
-   *
-   * @return empty if there is no intact checkpoint with the settings of this training run
-   */
-  public Optional<TrainingProgress> progress() {
-    try {
-      Optional<State> state =
-          folder.restore(parts -> parts.json(STATE, JSON, State.class)).map(Restored::value);
-      if (state.isPresent()) {
-        Identity saved = state.get().identity();
-        saved.requireSame(
-            new Identity(saved.corpus(), identity.settings())
-                .ignoring(Set.of(CELL))
-                .limitedTo(saved));
-      }
-      return state.map(State::progress);
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
+  /** How far a training is, and the hash of its text. */
+  public record Outline(TrainingProgress progress, String corpus) {}
 
-  /** Reads the hash of the corpus on which the newest intact checkpoint in a folder was trained. */
-  public static Optional<String> corpusIn(Path folder) throws IOException {
+  /** Reads no weights of the newest intact checkpoint in a folder. */
+  public static Optional<Outline> outline(Path folder) throws IOException {
     return new CheckpointFolder(folder, FORMAT)
-        .restore(parts -> parts.json(STATE, JSON, State.class).identity().corpus())
-        .map(Restored::value);
+        .restore(parts -> parts.json(STATE, JSON, State.class))
+        .map(Restored::value)
+        .map(state -> new Outline(state.progress(), state.identity().corpus()));
   }
 
   private Checkpoint read(SavedParts parts) throws IOException {

@@ -1,8 +1,5 @@
 package org.actornas.recurrent.training;
 
-import java.nio.file.Path;
-import java.time.Duration;
-
 /** Receives the progress of a training run, on the thread that trains. */
 public interface TrainingListener {
   TrainingListener NONE = new TrainingListener() {};
@@ -46,23 +43,9 @@ public interface TrainingListener {
   /** Called after each step, with its loss and its learning rate. */
   default void learned(double loss, double rate) {}
 
-  /**
-   * Called every {@link Trainer#REPORT_STEPS} steps.
-   *
-   * @param steps the number of steps since the start of the training run
-   * @param trainPerplexity the perplexity in training, for this epoch so far
-   */
-  default void steps(long steps, double trainPerplexity) {}
-
   /** Called after each minibatch of a validation. */
   default void validating() {}
 
   /** Called after the validation of an epoch. */
   default void epoch(Epoch epoch) {}
-
-  /** Called after a step whose loss or gradient was not finite. Such a step changes no weights. */
-  default void dropped(int epoch, long step, double loss, double gradientNorm) {}
-
-  /** Called when a checkpoint is on disk. */
-  default void checkpoint(Path manifest, Duration took) {}
 }

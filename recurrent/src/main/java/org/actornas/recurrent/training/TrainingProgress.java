@@ -151,15 +151,6 @@ public record TrainingProgress(
     return new TrainingProgress(epoch, pass, steps, learningRate, now, secondsSpent);
   }
 
-  /**
-   * Forgets the time and the validations of the finals. They end with a learning rate near zero, so
-   * the next epochs would look like a plateau.
-   */
-  public TrainingProgress reheated() {
-    return new TrainingProgress(
-        epoch, pass, steps, learningRate, new Best(Double.POSITIVE_INFINITY, 0, 0), 0);
-  }
-
   /** The limit that ends the training here; empty if it goes on. */
   public Optional<EndReason> reached(TrainingSettings.Limits limits) {
     if (epochsDone() >= limits.maxEpochs()) {
@@ -168,6 +159,6 @@ public record TrainingProgress(
     if (limits.patience() > 0 && best.withoutGain() >= limits.patience()) {
       return Optional.of(EndReason.NO_GAIN);
     }
-    return limits.isOutOfTime(secondsSpent) ? Optional.of(EndReason.TIME_BUDGET) : Optional.empty();
+    return Optional.empty();
   }
 }

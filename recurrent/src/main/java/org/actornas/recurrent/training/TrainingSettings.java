@@ -91,29 +91,11 @@ public record TrainingSettings(
    * @param maxEpochs the maximum number of epochs
    * @param patience the maximum number of epochs in a row that do not improve the validation
    *     perplexity; 0 for no limit. The count is reset when averaging starts
-   * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
-   *     validates the weights
-   * @param decaysWithTime whether a falling learning rate reaches 0 by the end of that time
+   * @param timeBudget the maximum time. The controller watches it, and not the trainer
    */
-  public record Limits(
-      int maxEpochs, int patience, Optional<Duration> timeBudget, boolean decaysWithTime) {
+  public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
     /** The limits of a training whose caller ends it. */
     public static final Limits NONE = new Limits(Integer.MAX_VALUE, 0, Optional.empty());
-
-    public Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
-      this(maxEpochs, patience, timeBudget, false);
-    }
-
-    /** The share of the time that is left. */
-    double timeLeft(double seconds) {
-      return timeBudget
-          .map(budget -> Math.max(0, 1 - seconds * 1e9 / budget.toNanos()))
-          .orElse(1.0);
-    }
-
-    boolean isOutOfTime(double seconds) {
-      return timeBudget.filter(budget -> seconds >= budget.toNanos() / 1e9).isPresent();
-    }
   }
 
   public Sizing sizing() {

@@ -94,7 +94,7 @@ class BestCellFolderTest {
     try (Trainer trainer =
         new Trainer(
             settings, cell, form, corpus, SessionSettings.singleThreaded(), System::nanoTime)) {
-      trainer.train(TrainingListener.NONE, null, () -> false);
+      trainer.train(TrainingListener.NONE, () -> false);
       return trainer.finish();
     }
   }

@@ -275,7 +275,7 @@ class TorchSourceTest {
               corpus,
               SessionSettings.singleThreaded(),
               () -> 0)) {
-        trainer.train(TrainingListener.NONE, null, () -> false);
+        trainer.train(TrainingListener.NONE, () -> false);
         Path best = dir.resolve("best-" + exports.size());
         BestCellFolder.write(best, trainer.finish(), corpus);
         exports.add(best);

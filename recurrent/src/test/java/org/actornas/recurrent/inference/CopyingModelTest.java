@@ -51,7 +51,7 @@ class CopyingModelTest {
             SmallTraining.CORPUS,
             SessionSettings.singleThreaded(),
             () -> 0)) {
-      trainer.train(TrainingListener.NONE, null, () -> false);
+      trainer.train(TrainingListener.NONE, () -> false);
       trained = trainer.finish();
       BestCellFolder.write(best, trained, SmallTraining.CORPUS);
     }

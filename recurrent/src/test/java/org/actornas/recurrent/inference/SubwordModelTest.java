@@ -86,7 +86,7 @@ class SubwordModelTest {
             corpus,
             SessionSettings.singleThreaded(),
             () -> 0)) {
-      trainer.train(TrainingListener.NONE, null, () -> false);
+      trainer.train(TrainingListener.NONE, () -> false);
       BestCellFolder.write(folder, trainer.finish(), corpus);
     }
     return ExportedModel.open(folder, corpus.lexicon());

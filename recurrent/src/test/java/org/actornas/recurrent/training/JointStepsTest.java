@@ -36,7 +36,7 @@ class JointStepsTest {
               return sent.get(0);
             }
           });
-      trainer.train(notes, null, () -> trainer.progress().steps().taken() >= 50);
+      trainer.train(notes, () -> trainer.progress().steps().taken() >= 50);
       assertThat(trainer.progress().steps().taken()).isEqualTo(50);
       return trainer.checkpoint().weights();
     }

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.actornas.checkpoint.Identity;
 import org.actornas.recurrent.training.SmallTraining.Notes;
 import org.actornas.text.corpus.Split;
@@ -28,7 +26,7 @@ class TrainerTest {
     Notes notes = new Notes();
 
     try (Trainer trainer = SmallTraining.trainer(SmallTraining.settings(6, 5, 0))) {
-      EndReason ended = trainer.train(notes, null, () -> false);
+      EndReason ended = trainer.train(notes, () -> false);
       TrainedCell trained = trainer.finish();
 
       assertThat(ended).isEqualTo(EndReason.MAX_EPOCHS);
@@ -50,7 +48,7 @@ class TrainerTest {
     List<TrainedCell> trained = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       try (Trainer trainer = SmallTraining.trainer(SmallTraining.settings(4, 5, 1))) {
-        trainer.train(TrainingListener.NONE, null, () -> false);
+        trainer.train(TrainingListener.NONE, () -> false);
         trained.add(trainer.finish());
       }
     }
@@ -60,76 +58,16 @@ class TrainerTest {
 
   @Test
   void steps_that_are_not_finite_are_dropped_and_counted_and_a_result_is_rejected() {
-    List<Long> dropped = new ArrayList<>();
-    TrainingListener listener =
-        new TrainingListener() {
-          @Override
-          public void dropped(int epoch, long step, double loss, double gradientNorm) {
-            dropped.add(step);
-          }
-        };
-
     // the first step overflows, and no value is finite afterwards
     TrainingSettings settings = SmallTraining.settings(1, Float.MAX_VALUE, 0);
     try (Trainer trainer = SmallTraining.trainer(settings)) {
-      trainer.train(listener, null, () -> false);
+      trainer.train(TrainingListener.NONE, () -> false);
 
-      assertThat(dropped).hasSize(SmallTraining.stepsOfEpoch(settings) - 1).startsWith(1L, 2L);
-      assertThat(trainer.progress().steps().dropped()).isEqualTo(dropped.size());
+      assertThat(trainer.progress().steps().dropped())
+          .isEqualTo(SmallTraining.stepsOfEpoch(settings) - 1);
       assertThatThrownBy(trainer::finish)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("no epoch of the training has given a finite");
-    }
-  }
-
-  @Test
-  void a_time_budget_that_cuts_the_last_epoch_short_is_the_reason_also_after_a_resume() {
-    TrainingSettings settings = limited(1, 10);
-    Checkpoint last;
-    try (Trainer trainer = SmallTraining.trainer(settings)) {
-      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
-          .isEqualTo(EndReason.TIME_BUDGET);
-      last = trainer.checkpoint();
-    }
-    try (Trainer trainer = SmallTraining.trainer(settings)) {
-      trainer.resume(last);
-      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
-          .isEqualTo(EndReason.TIME_BUDGET);
-    }
-  }
-
-  @Test
-  void a_time_budget_that_runs_out_after_the_last_step_is_not_the_reason() {
-    // the clock advances by a second in each step
-    int seconds = SmallTraining.stepsOfEpoch(limited(1, 1)) + 3;
-
-    try (Trainer trainer = SmallTraining.trainer(limited(1, seconds))) {
-      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
-          .isEqualTo(EndReason.MAX_EPOCHS);
-      assertThat(trainer.progress().secondsSpent()).isGreaterThanOrEqualTo(seconds);
-    }
-  }
-
-  private static TrainingSettings limited(int epochs, int seconds) {
-    return SmallTraining.settings(epochs, 5, 0)
-        .within(new TrainingSettings.Limits(epochs, 0, Optional.of(Duration.ofSeconds(seconds))));
-  }
-
-  @Test
-  void a_time_budget_cuts_an_epoch_short_and_validates_it() {
-    Notes notes = new Notes();
-    TrainingSettings settings =
-        SmallTraining.settings(100, 5, 0)
-            .within(new TrainingSettings.Limits(100, 0, Optional.of(Duration.ofSeconds(60))));
-
-    try (Trainer trainer = SmallTraining.trainer(settings)) {
-      EndReason ended = trainer.train(notes, null, () -> false);
-
-      assertThat(ended).isEqualTo(EndReason.TIME_BUDGET);
-      assertThat(notes.epochs).isNotEmpty();
-      assertThat(trainer.progress().steps().taken() % SmallTraining.stepsOfEpoch(settings))
-          .isPositive();
-      assertThat(trainer.finish().scores().valid().perplexity()).isFinite();
     }
   }
 
@@ -144,7 +82,7 @@ class TrainerTest {
     @BeforeAll
     void train() throws IOException {
       try (Trainer trainer = SmallTraining.trainer(settings)) {
-        trainer.train(whole, null, () -> false);
+        trainer.train(whole, () -> false);
         expected = trainer.checkpoint();
       }
       assertThat(whole.epochs).extracting(TrainingListener.Epoch::averaging).contains(true);
@@ -159,15 +97,15 @@ class TrainerTest {
       Notes notes = new Notes();
 
       try (Trainer trainer = SmallTraining.trainer(settings)) {
-        assertThat(
-                trainer.train(notes, folder, () -> trainer.progress().steps().taken() >= stopAfter))
+        assertThat(trainer.train(notes, () -> trainer.progress().steps().taken() >= stopAfter))
             .isEqualTo(EndReason.STOPPED);
+        folder.save(trainer.checkpoint());
       }
       Checkpoint found;
       try (Trainer trainer = SmallTraining.trainer(settings)) {
         trainer.resume(folder.load().orElseThrow().value());
         assertThat(trainer.progress().steps().taken()).isEqualTo(stopAfter);
-        trainer.train(notes, folder, () -> false);
+        trainer.train(notes, () -> false);
         found = trainer.checkpoint();
       }
 

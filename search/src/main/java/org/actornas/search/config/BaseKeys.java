@@ -12,7 +12,7 @@ import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
 import org.actornas.runs.plan.StrategyName;
 
-/** The keys of a run that trains a model further, in place of a search. */
+/** The keys of a run that trains one given model, in place of a search. */
 public final class BaseKeys {
 
   public static final String FOLDER_KEY = "nas.run.base";
@@ -41,8 +41,6 @@ public final class BaseKeys {
           "objectives",
           "constraints",
           "start-with",
-          "evaluation.kind",
-          "evaluation.command",
           "evaluation.repeats",
           "finals.rounds",
           "finals.minibatches",
@@ -57,6 +55,10 @@ public final class BaseKeys {
       Map.of(
           "run.strategy",
           StrategyName.RANDOM.label(),
+          "evaluation.kind",
+          "shared",
+          "evaluation.command",
+          List.of(),
           "search.epochs",
           1,
           "finals.budget",
@@ -73,28 +75,38 @@ public final class BaseKeys {
   private BaseKeys() {}
 
   /**
-   * Turns the configuration of a run into that of a new one, which trains the model in a folder
-   * further.
+   * Turns the configuration of a run into that of a new one, which trains one model.
+   *
+   * @param folder has its first weights; empty for random ones
    */
-  public static ResolvedConfig with(ResolvedConfig first, Path folder, ArchitectureJson model) {
+  public static ResolvedConfig with(
+      ResolvedConfig first, Optional<Path> folder, ArchitectureJson model) {
     Config defaults = Reference.VALUES.resolve();
     ResolvedConfig config = first;
     for (String key :
         first.settings().settings(RESET.stream().map("nas."::concat).toList()).keySet()) {
       config = first.isGiven(key) ? config : config.with(key, defaults.getAnyRef(key));
     }
-    for (Map.Entry<String, Object> key : VALUES.entrySet()) {
-      config = config.with("nas." + key.getKey(), key.getValue());
-    }
-    String time = "nas.from-scratch.time-budget";
-    if (first.isGiven(time)) {
-      config = config.with("nas.budget.time", first.merged().getString(time));
-    }
-    return config
+    return ofOneModel(config)
+        .with("nas.facts.text", "")
+        .with("nas.run.warm-start", "")
         .with("nas.search-space.node", model.nodeForm().label())
         .with("nas.search-space.output", model.architecture().output().label())
         .with(MODEL_KEY, model.architecture().toString())
-        .with(FOLDER_KEY, folder.toAbsolutePath().normalize().toString());
+        .with(
+            FOLDER_KEY,
+            folder.map(path -> path.toAbsolutePath().normalize().toString()).orElse(""));
+  }
+
+  /** Sets the keys that leave nothing to search, and gives the run the training's time. */
+  public static ResolvedConfig ofOneModel(ResolvedConfig wanted) {
+    ResolvedConfig config = wanted;
+    for (Map.Entry<String, Object> key : VALUES.entrySet()) {
+      config = config.with("nas." + key.getKey(), key.getValue());
+    }
+    return wanted.settings().training().limits().timeBudget().isPresent()
+        ? config.with("nas.budget.time", wanted.merged().getString("nas.from-scratch.time-budget"))
+        : config;
   }
 
   /** Returns the configuration for a run that does not begin at the same model. */
@@ -111,24 +123,24 @@ public final class BaseKeys {
   public record Values(Recipe first, Optional<Path> folder, Optional<RecurrentCell> model) {
 
     Recipe recipe() {
-      if (folder.isEmpty() || model.isEmpty()) {
+      if (model.isEmpty()) {
         return first;
       }
       // the text of a model does not name its output
       RecurrentCell cell =
           new RecurrentCell(
               model.get().architecture(), first.cells().output(), model.get().parts());
-      return new FurtherRecipe(first, cell, folder.get());
+      return new FurtherRecipe(first, cell, folder);
     }
   }
 
   static void check(SettingsReader keys) {
     keys.compare(
-        MODEL.path(),
         PATH.path(),
-        (Optional<RecurrentCell> model, Path folder) ->
-            model.isEmpty() == folder.toString().isEmpty(),
-        "needs nas.run.base, and the other way round. nas train RUN --new-run sets both");
+        MODEL.path(),
+        (Path folder, Optional<RecurrentCell> model) ->
+            model.isPresent() || folder.toString().isEmpty(),
+        "needs nas.facts.base-architecture. nas train RUN sets both");
     keys.compare(
         MODEL.path(),
         SearchKeys.STRATEGY.path(),

@@ -7,15 +7,7 @@ public final class RecipeLines {
   private RecipeLines() {}
 
   public static List<String> ofSearch(SearchConfig config) {
-    return of(config, config.recipe().description());
-  }
-
-  /** Describes only what a training uses. */
-  public static List<String> ofTraining(SearchConfig config) {
-    return of(config, config.recipe().trainingDescription());
-  }
-
-  private static List<String> of(SearchConfig config, String description) {
+    String description = config.recipe().description();
     return config.recipeName().map(name -> "recipe %s: %s".formatted(name, description)).stream()
         .toList();
   }

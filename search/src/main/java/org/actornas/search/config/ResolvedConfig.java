@@ -67,21 +67,12 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<Diagnost
 
   /** Chooses the precision of a search if it is auto. */
   public ResolvedConfig withPrecision() {
-    return withPrecision(settings.trainedHidden());
-  }
-
-  private ResolvedConfig withPrecision(int hidden) {
+    int hidden = settings.trainedHidden();
     PrecisionChoice chosen =
         settings
             .precision()
             .chosen(hidden, settings.tensorFlowDevices(), settings.gpuMath(), MatrixUnits::existOn);
     return with(PrecisionChoice.KEY, Labelled.labelOf(chosen));
-  }
-
-  /** Chooses the precision of {@code nas train} if it is auto. */
-  public ResolvedConfig withTrainingPrecision() {
-    return withPrecision(
-        settings.training().sizing().givenHidden().orElseGet(settings::trainedHidden));
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */

@@ -138,10 +138,7 @@ public record SearchConfig(
   /** The keys that say when a training run ends. A resumed training run may change their values. */
   private static final List<String> TRAINING_LIMITS =
       List.of(
-          "nas.from-scratch.epochs",
-          "nas.from-scratch.patience",
-          "nas.from-scratch.time-budget",
-          "nas.from-scratch.decay-with-time");
+          "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
   public SearchConfig {
     search = recipe.searches() ? search : search.ofOneModel();
@@ -558,7 +555,7 @@ public record SearchConfig(
 
   /** Returns a copy that reads the base model, if it has one, from another folder. */
   public SearchConfig withBase(Path folder) {
-    return recipe instanceof FurtherRecipe further
+    return recipe instanceof FurtherRecipe further && further.base().isPresent()
         ? with(
             new ConfiguredCorpus(
                 corpus.path(),
@@ -566,7 +563,7 @@ public record SearchConfig(
                 corpus.maxScored(),
                 Optional.of(folder),
                 corpus.seen()),
-            new FurtherRecipe(further.first(), further.model(), folder))
+            new FurtherRecipe(further.first(), further.model(), Optional.of(folder)))
         : this;
   }
 

@@ -118,8 +118,7 @@ final class TrainingKeys {
               whole("from-scratch.epochs", 1),
               whole("from-scratch.patience", 0),
               duration("from-scratch.time-budget", Duration.ZERO)
-                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero())),
-              flag("from-scratch.decay-with-time")),
+                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero()))),
           whole("from-scratch.score-streams", 1, MAX_SIZE),
           anyWhole("run.seed"));
 

@@ -22,7 +22,7 @@ final class ModelsReport {
 
   private static final String NONE = "-";
   private static final String CAPTION =
-      "Before is the validation value of the model at which a run of nas train --new-run began. Perplexities can be compared only for the same text and the same tokens.";
+      "Before is the validation value of the model at which a run of nas train began. Perplexities can be compared only for the same text and the same tokens.";
   private static final List<String> HEAD =
       List.of(
           "run",
@@ -50,7 +50,7 @@ final class ModelsReport {
       Objective main = model.objectives().main();
       String name = String.valueOf(run.toAbsolutePath().normalize().getFileName());
       Optional<String> before =
-          model.settings().recipe().searches()
+          model.settings().corpus().base().isEmpty()
               ? Optional.empty()
               : new Run(run, plans)
                   .read()

@@ -50,16 +50,25 @@ public record RunModel(
   }
 
   /**
-   * Whether a run trains a model further with its workers. A list of runs asks this, so it looks at
-   * one line.
+   * Whether a run trains one given model, in place of a search. A list of runs asks this, so it
+   * looks at one line.
    */
   public static boolean hasBase(Path run) {
+    return sets(run, "base-architecture");
+  }
+
+  /** Whether such a run begins at trained weights. */
+  public static boolean isFurther(Path run) {
+    return sets(run, "base");
+  }
+
+  private static boolean sets(Path run, String key) {
     Path config = RunFile.CONFIG.in(run);
     try {
       return Files.isRegularFile(config, LinkOption.NOFOLLOW_LINKS)
           && Files.readString(config)
               .lines()
-              .anyMatch(line -> line.startsWith("    base = ") && !line.endsWith("\"\""));
+              .anyMatch(line -> line.startsWith("    " + key + " = ") && !line.endsWith("\"\""));
     } catch (IOException e) {
       return false; // reading the run reports the cause
     }

@@ -243,7 +243,7 @@ public record RunDirectory(String id, Path path) {
       if (Files.exists(trained) && !isOfFinals) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
-            "nas train has trained the chosen model of this search: %s. A resumed search may find a better architecture. To resume it, first move best/ and checkpoints/from-scratch/ elsewhere."
+            "nas train has trained the chosen model of this search: %s. A resumed search may find a better architecture. To resume it, first move best/, training/ and checkpoints/from-scratch/ elsewhere."
                 .formatted(trained));
       }
     }
@@ -254,8 +254,7 @@ public record RunDirectory(String id, Path path) {
     if (!config.recipe().searches() && isComplete(path)) {
       throw new SearchFailedException(
           Reason.COMPLETE,
-          "the run in %s is complete. To train its model further, use nas train with --new-run."
-              .formatted(path));
+          "the run in %s is complete. To train its model further, use nas train.".formatted(path));
     }
     SearchSettings schedule = config.problem().schedule();
     Budget budget = schedule.budget();

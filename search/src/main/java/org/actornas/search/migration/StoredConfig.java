@@ -39,6 +39,7 @@ public final class StoredConfig {
   static final List<String> REMOVED =
       List.of(
           "nas.run.recipe-note",
+          "nas.from-scratch.decay-with-time",
           "nas.evaluation.link-paths",
           "nas.supernet.keep-best",
           "nas.weights.own-optimizers");

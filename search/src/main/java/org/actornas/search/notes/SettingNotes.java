@@ -132,11 +132,6 @@ public final class SettingNotes {
     return collect(resolved, SettingNotes::addDevices);
   }
 
-  /** Returns the notes about the device of a single training. */
-  public static List<Diagnostic> ofTraining(ResolvedConfig resolved) {
-    return collect(resolved, SettingNotes::addHardware);
-  }
-
   private static List<Diagnostic> collect(ResolvedConfig resolved, Consumer<SettingNotes> add) {
     SettingNotes all = new SettingNotes(resolved);
     add.accept(all);

@@ -248,7 +248,9 @@ public final class SearchParts {
         new Subject(
             config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
-            sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
+            sharedCorpus().filter(any -> config.recipe().searches()).stream()
+                .mapToDouble(CorpusFacts::vocabulary)
+                .findFirst(),
             work().finals(),
             config.startingPoints(),
             problem.resultRules(),

@@ -88,7 +88,7 @@ public final class SearchProgram {
   static List<String> training(SearchConfig config, Device device) {
     List<String> command = new ArrayList<>(List.of("nas", "train", "--json"));
     command.addAll(List.of("--architecture", TrialFileNames.ARCHITECTURE));
-    command.addAll(List.of("--out", ".", "--run-id", "training"));
+    command.addAll(List.of("--out", ".", "--run-id", "training", "--workers", "1"));
     String text = config.corpus().path();
     command.add("--data=" + (config.corpus().isGlosses() ? text : Path.of(text).toAbsolutePath()));
     Map<String, String> keys = new TreeMap<>(config.trainingSettings());

@@ -53,7 +53,10 @@ class BaseModelRunTest {
     CodeVersion sent =
         SavedSnapshot.unpackedIn(texts, SentText.archive(BaseModel.files(best), Optional.empty()));
     ResolvedConfig config =
-        BaseKeys.with(LifeCycle.stored(first), best, new ArchitectureJson(cell, NodeForm.HIGHWAY))
+        BaseKeys.with(
+                LifeCycle.stored(first),
+                Optional.of(best),
+                new ArchitectureJson(cell, NodeForm.HIGHWAY))
             .with(SentText.KEY, sent.text())
             .with("nas.run.id", "second")
             .on(2);

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -29,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A worker's copy of the model at which a {@link FurtherRecipe} begins. It scores the model, and
- * gives the training its first weights.
+ * gives the training its first weights. Without a folder, the model only guesses until it trains.
  */
 final class BaseWeights implements WorkerWeights, SharedNetwork {
 
   private static final String FIXED = "the weights of a base model never change";
 
-  private final Path folder;
+  private final Optional<Path> folder;
   private final Lexicon lexicon;
   private final CellShape shape;
   private final TrainingSettings settings;
@@ -45,7 +46,7 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   private @Nullable CellModel scored;
 
   BaseWeights(
-      Path folder,
+      Optional<Path> folder,
       Lexicon lexicon,
       CellShape shape,
       TrainingSettings settings,
@@ -58,9 +59,9 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   }
 
   private BaseModel base() {
+    Path files = folder.orElseThrow();
     try {
-      return new BaseModel(
-          Lexicon.read(folder, lexicon.reading()), BaseModel.weights(folder, shape));
+      return new BaseModel(Lexicon.read(files, lexicon.reading()), BaseModel.weights(files, shape));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -73,6 +74,9 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
 
   @Override
   public void prepare(Trainer trainer, Work.TrainModel work) {
+    if (folder.isEmpty()) {
+      return; // the schedule of SGD needs the validation of each epoch
+    }
     close();
     trainer.spareValidations();
     if (trainer.progress().steps().taken() == 0) {
@@ -93,6 +97,10 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
 
   @Override
   public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
+    if (folder.isEmpty()) {
+      int tokens = minibatch.targets().length;
+      return new MinibatchScore(tokens * Math.log(lexicon.vocabulary().size()), tokens, carry);
+    }
     if (scored == null) {
       scored = BaseModel.open(base().weights(), shape, settings, session);
     }

@@ -40,13 +40,14 @@ import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
 
 /**
- * Trains an exported model on, as the {@link OneStageRecipe} trains its winner. The model is the
- * only candidate, so all that precedes the training is its score.
+ * Trains one given model, as the {@link OneStageRecipe} trains its winner. The model is the only
+ * candidate, so all that precedes the training is its score.
  *
  * @param first the recipe that has made the model, and gives its sizes and its method
- * @param base the folder with the model's weights
+ * @param base the folder with the model's weights; empty for random ones
  */
-public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implements Recipe {
+public record FurtherRecipe(Recipe first, RecurrentCell model, Optional<Path> base)
+    implements Recipe {
 
   private static final Wording WORDS =
       new Wording(
@@ -62,6 +63,11 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
   @Override
   public boolean searches() {
     return false;
+  }
+
+  @Override
+  public boolean trainsFromScratch() {
+    return base.isEmpty();
   }
 
   @Override
@@ -119,10 +125,12 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
   public void requireModels(Corpus text, boolean retrains, boolean hasFinals)
       throws SearchFailedException {
     TrainingChecks.requireModel(training(), model, cells().nodeForm(), text);
-    try {
-      var _ = BaseModel.weights(base, shape(text.vocabulary().size()));
-    } catch (IOException e) {
-      throw BaseModel.unreadable(base, e);
+    if (base.isPresent()) {
+      try {
+        var _ = BaseModel.weights(base.get(), shape(text.vocabulary().size()));
+      } catch (IOException e) {
+        throw BaseModel.unreadable(base.get(), e);
+      }
     }
   }
 
@@ -245,7 +253,9 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
 
   @Override
   public String description() {
-    return "further training of %s, %s".formatted(model, trainingDescription());
+    return "%s of %s, %s"
+        .formatted(
+            trainsFromScratch() ? "training" : "further training", model, trainingDescription());
   }
 
   @Override
@@ -260,7 +270,7 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
 
   @Override
   public Wording wording(boolean hasFinals) {
-    return WORDS;
+    return trainsFromScratch() ? Wording.FROM_SCRATCH : WORDS;
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.actornas.recurrent.training.lease;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
@@ -38,7 +39,7 @@ record LeasedModel(
             .training()
             .with(Report.of(0, leased.settings()).numbersByName())
             .slowed(leased.rateFactor())
-            .within(TrainingSettings.Limits.NONE);
+            .within(limits(recipe));
     RecurrentCell cell = recipe.cells().cell(leased.architectures().get(0));
     NodeForm nodeForm = recipe.cells().nodeForm();
     CellShape shape = settings.shape(cell, nodeForm, corpus);
@@ -50,6 +51,19 @@ record LeasedModel(
         own,
         TrainingCheckpoints.identity(trainings.identity().apply(corpus.hash()), cell, nodeForm),
         standsIn);
+  }
+
+  /**
+   * A falling learning rate gains most at its end, so only a training from scratch has patience.
+   */
+  private static TrainingSettings.Limits limits(Recipe recipe) {
+    if (recipe.searches()) {
+      return TrainingSettings.Limits.NONE;
+    }
+    TrainingSettings.Limits own = recipe.training().limits();
+    return recipe.trainsFromScratch()
+        ? own
+        : new TrainingSettings.Limits(own.maxEpochs(), 0, Optional.empty());
   }
 
   Checkpoint load(Path state) throws IOException {

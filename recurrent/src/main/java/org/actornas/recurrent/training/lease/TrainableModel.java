@@ -1,9 +1,13 @@
 package org.actornas.recurrent.training.lease;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.DataParallel;
@@ -16,6 +20,7 @@ import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.StepMeter;
 import org.actornas.worker.engine.Trainable;
+import org.slf4j.LoggerFactory;
 
 /** A language model, for one lease of the final stage or of the retraining. */
 final class TrainableModel implements Trainable, AutoCloseable {
@@ -48,7 +53,9 @@ final class TrainableModel implements Trainable, AutoCloseable {
         new Trainer(
             settings,
             model.shape(),
-            work.isRetraining() ? settings.method().cooling(work::cooling) : work::cooling,
+            work.isRetraining() || runner.recipe().trainsFromScratch()
+                ? settings.method().cooling(work::cooling)
+                : work::cooling,
             runner.corpus(),
             runner.seat().session(),
             runner.nanoTime(),
@@ -85,7 +92,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
       return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
     }
     if (!hasWeights) {
-      trainer.initialize();
+      begin();
     }
     runner.shared().prepare(trainer, work);
     if (work.team().isPresent()) {
@@ -95,6 +102,20 @@ final class TrainableModel implements Trainable, AutoCloseable {
     Report report = work.assists() ? assist(lease()) : measure(lease());
     hasTrained = true;
     return report;
+  }
+
+  /** A run may have a first state in its folder base/. Otherwise the weights are random. */
+  private void begin() {
+    Path first = RunFile.BASE.in(runner.seat().run());
+    if (work.restarts() > 0 || !Files.isDirectory(RunFile.WINNER_CHECKPOINT.in(first))) {
+      trainer.initialize();
+      return;
+    }
+    try {
+      trainer.resume(model.load(first));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Report assist(TrainingLease lease) {
@@ -119,7 +140,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
   /** The minibatches that are done, as the controller counts them. */
   private long position() {
     long taken = trainer.progress().steps().taken();
-    return taken >= work.until()
+    return taken >= work.until() || trainer.hasEnded()
         ? leased.until()
         : leased.from()
             + (taken - work.from())
@@ -140,7 +161,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
 
   @Override
   public Report export(Report validated, Path state) throws IOException {
-    save(state); // nas train continues from it
+    save(state);
     return new ModelExport(runner, lease(), model.standsIn()).write(validated, state);
   }
 
@@ -198,6 +219,22 @@ final class TrainableModel implements Trainable, AutoCloseable {
       worker.stepped(
           new StepMeter.Steps(
               position(), 1, settings.sizes().tokens(), loss, rate, position() == leased.until()));
+    }
+
+    @Override
+    public void epoch(Epoch epoch) {
+      if (!runner.recipe().searches() && !work.assists()) {
+        LogEvent.TRAINING_EPOCH.log(
+            LoggerFactory.getLogger(TrainableModel.class),
+            epoch.epoch(),
+            epoch.perplexity().train(),
+            epoch.perplexity().valid(),
+            epoch.perplexity().best(),
+            epoch.learningRate(),
+            epoch.averaging(),
+            Math.round(epoch.tokensPerSecond()),
+            epoch.secondsSpent());
+      }
     }
 
     @Override

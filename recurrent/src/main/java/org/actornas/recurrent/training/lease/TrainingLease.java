@@ -27,7 +27,6 @@ record TrainingLease(
     Thread thread = Thread.currentThread();
     trainer.train(
         listener,
-        null,
         () ->
             thread.isInterrupted()
                 || trainer.progress().steps().taken() >= minibatches
@@ -40,6 +39,7 @@ record TrainingLease(
 
   /** Whether the model's training has come to its end. */
   boolean isLast() {
-    return work.until() == work.total() && trainer.progress().steps().taken() >= work.total();
+    return work.until() == work.total()
+        && (trainer.progress().steps().taken() >= work.total() || trainer.hasEnded());
   }
 }

@@ -1,0 +1,89 @@
+package org.actornas.search.migration;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.actornas.checkpoint.CheckpointFolder.Restored;
+import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.export.TrainingResult;
+import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.training.Checkpoint;
+import org.actornas.recurrent.training.EndReason;
+import org.actornas.recurrent.training.TrainingCheckpoints;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.SearchConfig;
+
+/**
+ * The state of a training that an earlier release ran without the actors. It lies in {@code
+ * checkpoints/from-scratch/}, and becomes the first state of a new run.
+ */
+public record StoredTraining(Checkpoint state, ArchitectureJson model, String textHash) {
+  /** Whether a folder has the state of a training that its model does not include. */
+  public static boolean isInterrupted(Path run) throws IOException {
+    if (Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(run))) {
+      return false;
+    }
+    Optional<TrainingResult> result = TrainedResult.whole(run);
+    if (result.isEmpty()) {
+      return true;
+    }
+    // a model that a new run has finished from this state has its own folder
+    return Files.notExists(RunFile.TRAINING.in(run))
+        && outline(run)
+            .filter(
+                saved ->
+                    result.get().ended().equals(EndReason.FINALS_BUDGET.label())
+                        || saved.progress().epochsDone() > result.get().epochs())
+            .isPresent();
+  }
+
+  /** The hash of the text of a folder's training; empty if it has no such state. */
+  public static Optional<String> textHash(Path run) {
+    return outline(run).map(TrainingCheckpoints.Outline::corpus);
+  }
+
+  private static Optional<TrainingCheckpoints.Outline> outline(Path run) {
+    try {
+      return TrainingCheckpoints.outline(RunFile.TRAINING_CHECKPOINTS.in(run));
+    } catch (IOException e) {
+      return Optional.empty(); // a model can go on without its checkpoints
+    }
+  }
+
+  /**
+   * Reads the newest intact state; empty if the training has saved none.
+   *
+   * @throws SearchFailedException if all are damaged, or belong to other settings or another text
+   */
+  public static Optional<StoredTraining> read(
+      Path run, SearchConfig settings, ArchitectureJson model, String textHash)
+      throws SearchFailedException {
+    Path folder = RunFile.TRAINING_CHECKPOINTS.in(run);
+    try {
+      return new TrainingCheckpoints(folder, identity(settings, model, textHash))
+          .load()
+          .map(Restored::value)
+          .map(state -> new StoredTraining(state, model, textHash));
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          SearchFailedException.Reason.FILES,
+          "the training in %s cannot be resumed: %s. To start it again, move %s elsewhere."
+              .formatted(run, e.getMessage(), folder),
+          e);
+    }
+  }
+
+  /** Puts the state where the worker of a new run with these settings begins. */
+  public void write(Path run, SearchConfig settings) throws IOException {
+    Path folder = RunFile.WINNER_CHECKPOINT.in(RunFile.BASE.in(run));
+    var _ = new TrainingCheckpoints(folder, identity(settings, model, textHash)).save(state);
+  }
+
+  private static Identity identity(SearchConfig settings, ArchitectureJson model, String textHash) {
+    return TrainingCheckpoints.identity(
+        settings.trainingOf(textHash), model.architecture(), model.nodeForm());
+  }
+}
