@@ -68,6 +68,9 @@ class StoredClusterShrinkTest(ClusterCase):
     def prepare_home(cls):
         cls.release = unpacked("format-15", cls.home)
         shutil.copytree(cls.release / "shrink-core/searches", cls.home / "runs")
+        for name in ("config.conf", "search.json"):  # the call is repeated in the folder where it began
+            file = cls.home / "runs" / cls.NAME / name
+            file.write_text(file.read_text().replace('"/project', f'"{cls.release}'))
         path = mock.patch.dict(os.environ, PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
         path.start()
         cls.addClassCleanup(path.stop)

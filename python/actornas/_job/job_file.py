@@ -100,7 +100,7 @@ def read(file: Path) -> tuple[Any, list[str]]:
         if content.read(len(_FIRST_LINE)) != _FIRST_LINE:
             raise OtherResultError(
                 f"This node has actornas {__version__}, but another version has sent the job. "
-                "To continue the search, repeat its call with this version, and pass the search's name as name"
+                "To continue the search, repeat its call in the same folder, with the search's name as name"
             )
         header = pickle.load(content)
         if header.python not in ("", _python()):

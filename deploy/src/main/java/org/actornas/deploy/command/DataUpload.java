@@ -89,7 +89,7 @@ record DataUpload(ClusterClient client, Consumer<String> lines) {
               REMEDY));
     }
     // The job of a Python call may lie in a shared folder without any setting that says so.
-    boolean isJob = Caller.implied(data.search().command()) != Caller.NONE;
+    boolean isJob = data.search().caller() != Caller.NONE;
     Optional<Path> largest =
         archive.entries().values().stream()
             .filter(file -> isJob && Files.isRegularFile(file))

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,20 +100,5 @@ class ShrinkTablesTest {
     write("best/layers.json", "{\"size\": 0.5, \"widths\": {\"0\": 12}, \"skipped\": []}");
 
     assertThat(ShrinkTables.read(run)).isEmpty();
-  }
-
-  @Test
-  void a_run_without_the_key_has_the_caller_of_its_released_command() {
-    String relay = "eval \"${ACTORNAS_RELAY:?only actornas.%s can continue this search}\"";
-    assertThat(
-            Stream.of(
-                    List.of("sh", "-c", relay.formatted("shrink")),
-                    List.of("python3", "-m", "actornas._shrink.job", "job.pickle"),
-                    List.of("sh", "-c", relay.formatted("search_model")),
-                    List.of("python3", "-m", "actornas._choices", "job.pickle"),
-                    List.of("python3", "shrink.py"))
-                .map(Caller::implied))
-        .containsExactly(
-            Caller.SHRINK, Caller.SHRINK, Caller.SEARCH_MODEL, Caller.SEARCH_MODEL, Caller.NONE);
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -591,7 +592,12 @@ public record SearchConfig(
       settings(List.of("nas.from-scratch", "nas.finals.yardstick", "nas.finals.choose"))
           .forEach((key, value) -> settings.put(FinalStage.SETTING + key, value));
     }
-    return new Identity(corpusHash, settings).ignoring(PROGRAM_CONDITIONS);
+    Set<String> free = new HashSet<>(PROGRAM_CONDITIONS);
+    if (caller
+        != Caller.NONE) { // the command names the file of one call, and facts.job has the inputs
+      free.add(ConfigCheck.COMMAND);
+    }
+    return new Identity(corpusHash, settings).ignoring(free);
   }
 
   /**

@@ -49,6 +49,7 @@ public final class StoredConfig {
   static final String COMMAND = "nas.evaluation.command";
 
   private static final String CALLER = "nas.facts.caller";
+  private static final String SHRINK_JOB = "actornas.shrink_job";
   private static final String FILES = "nas.corpus.files";
 
   /** The line of {@code evaluation.kind}, as the releases before the saved objectives wrote it. */
@@ -113,19 +114,19 @@ public final class StoredConfig {
     if (command.contains("only actornas.search_model can")
         || command.contains("actornas._choices")) {
       return with(config, CALLER, "actornas.search_model");
-    } else if (command.contains("only actornas.shrink can")) {
-      return with(config, CALLER, "actornas.shrink");
-    } else if (!withModules(command).equals(command)) {
+    } else if (isOfShrink(command)) {
       List<String> renamed =
-          config.getStringList(COMMAND).stream().map(StoredConfig::withModules).toList();
-      return with(with(config, CALLER, "actornas.shrink"), COMMAND, renamed);
+          config.getStringList(COMMAND).stream()
+              .map(word -> word.replace(SHRINK_JOB, "actornas._shrink.job"))
+              .toList();
+      Config called = with(with(config, CALLER, "actornas.shrink"), COMMAND, renamed);
+      return with(called, "nas.supernet.extract", true); // see SlicedShrink
     }
     return config;
   }
 
-  /** Replaces the names of our Python modules in a command by today's. */
-  static String withModules(String command) {
-    return command.replace("actornas.shrink_job", "actornas._shrink.job");
+  static boolean isOfShrink(String command) {
+    return command.contains("only actornas.shrink can") || command.contains(SHRINK_JOB);
   }
 
   private static boolean has(Config config, String key, String value) {

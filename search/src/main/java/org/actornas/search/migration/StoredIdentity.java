@@ -19,7 +19,7 @@ public final class StoredIdentity {
     Map<String, String> settings = new TreeMap<>();
     saved.settings().forEach((key, value) -> settings.put(renamed(key), value));
     settings.keySet().removeIf(key -> StoredConfig.REMOVED.contains(withoutPrefix(key)));
-    settings.computeIfPresent(StoredConfig.COMMAND, (_, value) -> StoredConfig.withModules(value));
+
     for (Map.Entry<String, String> key : now.settings().entrySet()) {
       String name = withoutPrefix(key.getKey());
       if (name.startsWith("nas.") && StoredConfig.ADDED.hasPath(name)) {

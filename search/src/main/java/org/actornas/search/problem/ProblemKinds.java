@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.actornas.programs.ProgramProblem;
 import org.actornas.programs.ProgramSearch;
 import org.actornas.programs.command.ProgramSettings;
-import org.actornas.programs.supernet.Caller;
 import org.actornas.programs.supernet.SupernetProblem;
 import org.actornas.recurrent.CellPresentation;
 import org.actornas.recurrent.CorpusWorkload;
@@ -180,7 +179,7 @@ public final class ProblemKinds {
               config.search().shared().trialMinibatches(),
               config.supernet(),
               config.supernetSettings(),
-              config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),
+              config.caller()),
           config.finals(),
           config
               .ownYardstick()

@@ -160,7 +160,7 @@ public final class SearchProgram {
 
   /** On a cluster, the last word of a Python call's command is a file that the call deletes. */
   private static void requireCaller(SearchConfig config, Path start) throws SearchFailedException {
-    Caller caller = Caller.implied(config.command());
+    Caller caller = config.caller();
     boolean isAbsent =
         isRelay(config)
             ? System.getenv(RELAY) == null

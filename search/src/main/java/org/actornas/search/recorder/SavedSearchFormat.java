@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.DamagedFileException;
@@ -44,6 +45,7 @@ import org.actornas.protocol.weights.OptimizerState;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.FailureCause;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.search.migration.SlicedShrink;
 import org.actornas.search.migration.StoredIdentity;
 import org.actornas.search.migration.StoredState;
 
@@ -182,7 +184,7 @@ public final class SavedSearchFormat {
    * @throws UnfitFilesException if the checkpoint belongs to another search
    */
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
-    State state = state(parts);
+    State state = state(parts, SlicedShrink::prepareResume);
     Identity saved = StoredIdentity.lifted(state.identity(), identity);
     saved.requireSame(identity.ignoring(free(saved, state.search(), identity)));
     List<BlockValue> blocks = values(parts, WEIGHTS, state.weights().blocks());
@@ -224,9 +226,14 @@ public final class SavedSearchFormat {
   }
 
   private static State state(SavedParts parts) throws IOException {
+    return state(parts, _ -> {});
+  }
+
+  private static State state(SavedParts parts, Consumer<JsonNode> change) throws IOException {
     JsonNode state = parts.json(STATE, JSON, JsonNode.class);
     try {
       StoredState.lift(state, parts.format(), JSON);
+      change.accept(state);
       return JSON.convertValue(state, State.class);
     } catch (IllegalArgumentException | UnsupportedOperationException e) {
       throw new DamagedFileException(
