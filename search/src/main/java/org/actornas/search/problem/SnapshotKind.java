@@ -5,7 +5,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.CodeVersion;
 import org.actornas.search.config.SearchConfig;
 
-/** The snapshots that travel with a search. Each has a key in {@code run} and a run's folder. */
+/** The snapshots that travel with a search. Each has a key in {@code facts} and a run's folder. */
 public enum SnapshotKind {
   CODE(RunFile.CODE),
   TEXT(RunFile.TEXT),
@@ -23,7 +23,7 @@ public enum SnapshotKind {
   }
 
   public String key() {
-    return "nas.run." + folder;
+    return "nas.facts." + folder;
   }
 
   public CodeVersion version(SearchConfig search) {
