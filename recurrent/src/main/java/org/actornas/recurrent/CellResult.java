@@ -13,7 +13,7 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.recipe.ModelNumbers;
-import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.RecipeFacts;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.model.LstmSize;
@@ -34,7 +34,7 @@ import org.slf4j.Logger;
  * @param split the words for the validation text
  */
 record CellResult(
-    Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording wording, String split) {
+    RecipeFacts recipe, Optional<Trial> best, CorpusFacts text, Wording wording, String split) {
   static final String TOKENS = "tokens";
   private static final String FROM_SCRATCH = "from scratch";
 
@@ -57,7 +57,7 @@ record CellResult(
       double medianValidPerplexity,
       @Nullable FinalsResult finals) {}
 
-  static CellResult of(Recipe recipe, String split, Summary summary) {
+  static CellResult of(RecipeFacts recipe, String split, Summary summary) {
     CorpusFacts text = summary.result().corpus().orElseThrow();
     return new CellResult(
         recipe,

@@ -23,7 +23,7 @@ import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.export.TransformersFiles;
-import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.RecipeFacts;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.training.TrainingLength;
@@ -55,14 +55,14 @@ final class LanguageModelPresentation extends CellPresentation {
   private static final String GAIN_OF_LOOKUP =
       "With --lookup, a model contains its text, and needs 8 to 16 % fewer bits in our benchmarks.";
 
-  private final Recipe recipe;
+  private final RecipeFacts recipe;
   private final boolean hasFinals;
   private final Wording wording;
 
   /** The words for the validation text. */
   private final String split;
 
-  LanguageModelPresentation(Recipe recipe, boolean hasFinals, int maxScored) {
+  LanguageModelPresentation(RecipeFacts recipe, boolean hasFinals, int maxScored) {
     super(recipe.cells(), Optional.empty());
     this.wording = recipe.wording(hasFinals);
     this.split =

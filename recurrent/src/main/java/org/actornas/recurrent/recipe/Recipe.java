@@ -8,14 +8,9 @@ import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
 import org.actornas.recurrent.fit.FitRequest;
-import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.speed.TimeCharge;
-import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellShape;
-import org.actornas.recurrent.training.model.LstmSize;
-import org.actornas.runs.FinalsResult;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
@@ -26,34 +21,10 @@ import org.actornas.text.corpus.Corpus;
  * How a language model is searched and trained. The configuration builds it once, and it answers
  * all that depends on it. The methods stand in the order of a search.
  */
-public interface Recipe {
-  RecipeName name();
-
-  Cells cells();
-
-  /** Whether the run chooses its model. Otherwise it trains a given one further. */
-  default boolean searches() {
-    return true;
-  }
-
-  /** The settings for each training of one model. */
-  TrainingSettings training();
-
-  /** The size of the LSTM with which the winner is compared. */
-  LstmSize lstm();
+public interface Recipe extends RecipeFacts {
 
   /** The groups of keys that no resume may change, besides those of every search. */
   List<String> fixedKeys();
-
-  /** Whether a model of the search may contain its training text. */
-  default boolean mayLookUp() {
-    return cells().layout().sharedParts().hasLookup();
-  }
-
-  /** Whether the search would offer a lookup if the user asked for it. */
-  default boolean lacksLookup() {
-    return searches() && cells().layout().standard().isPresent() && !mayLookUp();
-  }
 
   // ---- the sizes
 
@@ -68,6 +39,8 @@ public interface Recipe {
 
   Fit fit(FitRequest request);
 
+  FitRemarks remarks(FitRequest request, Fit fit);
+
   /** The cores for which a worker's threads are chosen, if so many workers could fill a machine. */
   int coresPerWorker(int cores, int workers);
 
@@ -81,13 +54,8 @@ public interface Recipe {
 
   // ---- the search
 
-  /** The sizes of shared training. */
-  TrainingSettings.Sizes sharedSizes();
-
   /** The group of the keys that give the {@link #sharedSizes}, without {@code nas.}. */
   String sharedKeys();
-
-  ModelSettings sharedModel(int vocabulary);
 
   /** The number of shared weights. */
   long sharedParameters(int vocabulary);
@@ -132,36 +100,4 @@ public interface Recipe {
 
   /** The minibatches of the yardstick for each one of the winner. */
   double yardstickLength(CellShape winner, CellShape yardstick);
-
-  // ---- what the user reads
-
-  /** Describes the recipe for people, as in "cells of 12 nodes, 64 hidden units, SGD". */
-  String description();
-
-  /** Describes what applies to the training of one given model. */
-  default String trainingDescription() {
-    return training().sizing().description() + ", " + training().method().title();
-  }
-
-  FitRemarks remarks(FitRequest request, Fit fit);
-
-  /**
-   * The sizes that a run's page lists, by name and in their order.
-   *
-   * @param hidden H of the shared model
-   */
-  Map<String, String> sizeFacts(int hidden);
-
-  /** A search without finals, as in a study, retrains its cells from scratch in any recipe. */
-  Wording wording(boolean hasFinals);
-
-  FinalsModels models(FinalsResult finals);
-
-  /**
-   * Whether the run trains one given model from random weights. That training follows the schedule
-   * of its optimizer, and ends at the limits in {@link #training}.
-   */
-  default boolean trainsFromScratch() {
-    return false;
-  }
 }
