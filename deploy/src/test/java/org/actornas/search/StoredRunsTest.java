@@ -191,6 +191,10 @@ class StoredRunsTest {
     if (training.resumes()) {
       assertThat(ended.code()).as(ended.err()).isZero();
       assertThat(ended.err()).contains("the training continues in epoch");
+      assertThat(run.resolve("training/logs/local.jsonl"))
+          .content()
+          .as("it begins at the stored state")
+          .doesNotContainPattern("training-epoch.*\"epoch\":1,");
       assertThat(json(run.resolve("best/result.json")).path("epochs").asInt())
           .isEqualTo(training.epochs());
     } else {

@@ -144,7 +144,7 @@ final class ShowCommand implements Callable<Integer> {
       }
       RunSnapshot search = Runs.at(run).read();
       console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, original, job(run)) + "\n");
-    } else if (Run.isTraining(run)) {
+    } else if (Run.isTraining(run) || (RunModel.hasBase(run) && SupernetTraining.hasRun(run))) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
       RunSnapshot record = Runs.at(run).read();

@@ -1,6 +1,5 @@
 package org.actornas.deploy.command;
 
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -8,8 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
@@ -17,12 +16,12 @@ import org.actornas.deploy.terminal.TrainingJson;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
-import org.actornas.protocol.status.Remedy;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.json.JsonText;
 import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -34,15 +33,12 @@ import org.actornas.search.lifecycle.FolderLock;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.LocalRun;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.RunInputs;
 import org.actornas.search.lifecycle.SearchRunner;
-import org.actornas.search.local.LocalTraining;
-import org.actornas.search.logging.LogOrigin;
-import org.actornas.search.logging.RunLogging;
+import org.actornas.search.migration.StoredSubnet;
 import org.actornas.search.migration.StoredTraining;
 import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
-import org.actornas.search.text.FailureText;
-import org.actornas.search.text.Style;
 import org.actornas.text.corpus.Corpus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -150,9 +146,7 @@ final class TrainCommand implements Callable<Integer> {
     String given = String.valueOf(isBest() ? run : architecture);
     boolean isSupernet = SupernetTraining.appliesTo(wanted.settings(), given);
     config.requireUnit(isSupernet);
-    if (isSupernet && newRun.submits()) {
-      throw new CommandException(ExitCode.USAGE, "--submit needs a run of a language model");
-    }
+    wanted.notes().forEach(this::note);
     if (isSupernet) {
       SearchConfig.Run named = wanted.settings().run();
       Path stored = run == null ? named.directory().resolve(named.id()) : run;
@@ -160,9 +154,8 @@ final class TrainCommand implements Callable<Integer> {
         CopiedRun.ofThisUser().requireConsent(stored, wanted);
       }
       return trainSupernet(
-          run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
+          Optional.ofNullable(run), run == null ? StartFolder.record(sources).resolve() : wanted);
     }
-    wanted.notes().forEach(note -> err.println(note.line()));
     if (run == null) {
       return start(NewTraining.fromScratch(wanted, givenModel(wanted)));
     }
@@ -234,23 +227,30 @@ final class TrainCommand implements Callable<Integer> {
     return start(NewTraining.further(run, next));
   }
 
-  /** Trains in a run inside one that has no model, and then copies the model. */
+  /** Trains the architecture of a run that has no model. */
   private int giveModel(Path run, ResolvedConfig wanted, ArchitectureJson model) throws Exception {
     lookup(wanted).require(model.architecture());
     TrainingRun.warnIfUnfinished(run, err::println);
     Path inner = RunFile.TRAINING.in(run);
+    return copyingModel(
+        run,
+        () -> {
+          if (GivenRun.isRun(inner)) {
+            return RunDirectory.isComplete(inner) ? show(inner) : resume(inner);
+          }
+          NewTraining next = NewTraining.of(run, at(inner, wanted), model);
+          requireText(run, next.corpus(), wanted);
+          return start(next.fromStateOf(run, wanted.settings()));
+        });
+  }
+
+  /** Runs a training in the folder training/ of a run, and then gives that run the model. */
+  private int copyingModel(Path run, Callable<Integer> training) throws Exception {
     awaitLock(run);
-    try (FolderLock lock = FolderLock.take(run)) {
-      int code;
-      if (GivenRun.isRun(inner)) {
-        code = RunDirectory.isComplete(inner) ? show(inner) : resume(inner);
-      } else {
-        NewTraining next = NewTraining.of(run, at(inner, wanted), model);
-        requireText(run, next.corpus(), wanted);
-        code = start(next.fromStateOf(run, wanted.settings()));
-      }
-      if (hasModel(inner)) {
-        TrainingRun.copyModel(inner, run);
+    try (FolderLock _ = FolderLock.take(run)) {
+      int code = training.call();
+      if (hasModel(RunFile.TRAINING.in(run))) {
+        TrainingRun.copyModel(RunFile.TRAINING.in(run), run);
         log("the model is in " + RunFile.BEST.in(run));
       }
       return code;
@@ -326,90 +326,109 @@ final class TrainCommand implements Callable<Integer> {
 
   /** Runs a training to its end, or until the user stops it. */
   private int follow(LocalRun run) throws Exception {
+    SearchConfig settings = run.config().settings();
+    boolean isSupernet = settings.text().isEmpty();
     if (!json) {
-      RecipeLines.ofSearch(run.config().settings()).forEach(this::log);
+      RecipeLines.ofSearch(settings).forEach(this::log);
     }
-    boolean hasOwnLines = json && !newRun.reportsAsSearch();
-
+    // the result of a search would call the weights of a supernet pretrained
+    boolean hasOwnResult = json ? !newRun.reportsAsSearch() : isSupernet;
+    PrintStream result = hasOwnResult ? new PrintStream(OutputStream.nullOutputStream()) : out;
+    var lines =
+        new TrainingJson(
+            out,
+            tokenTime,
+            Optional.of(settings.problem().objectives().main()).filter(any -> isSupernet));
+    boolean printsLines = json && hasOwnResult && !output.isQuiet();
     int code =
-        new RunCommand(
-                runner, hasOwnLines ? new PrintStream(OutputStream.nullOutputStream()) : out, err)
-            .runCreated(
-                run,
-                json,
-                output,
-                hasOwnLines && !output.isQuiet()
-                    ? List.of(new TrainingJson(out, tokenTime))
-                    : List.of());
+        new RunCommand(runner, result, err)
+            .runCreated(run, json, output, printsLines ? List.of(lines) : List.of());
     Path folder = run.directory().path();
-    return code == ExitCode.OK.code() && (hasOwnLines || !hasModel(folder)) ? show(folder) : code;
+    if (code != ExitCode.OK.code()) {
+      log("stopped; %s continues".formatted(SuggestedCommand.of("resume", folder.toString())));
+      return code;
+    }
+    return hasOwnResult || !hasModel(folder) ? show(folder) : code;
   }
 
   private int show(Path run) throws CommandException {
-    TrainingSummary summary =
-        TrainingRun.summary(run)
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        ExitCode.SEARCH_FAILED,
-                        "the training in %s has ended without a model. Remove it with nas rm. %s"
-                            .formatted(run, Remedy.DIVERGED_TRAINING.sentence())));
-    if (json) {
-      out.println(TrainingJson.summary(summary.result(), tokenTime));
+    if (!hasModel(run)) {
+      throw new CommandException(
+          ExitCode.SEARCH_FAILED,
+          "the training in %s has diverged, and so has no model. Remove it with nas rm, and lower the learning rate"
+              .formatted(run));
+    }
+    if (!json) {
+      TrainingRun.lines(run, TerminalProbe.ofThisProcess()).forEach(out::println);
+    } else if (SupernetTraining.hasRun(run)) {
+      out.println(JsonText.write(SupernetTraining.result(run).orElseThrow()));
     } else {
-      summary.lines(TerminalProbe.ofThisProcess()).forEach(out::println);
+      out.println(TrainingJson.summary(TrainingRun.summary(run).orElseThrow().result(), tokenTime));
     }
     out.flush();
     return ExitCode.OK.code();
   }
 
-  private int trainSupernet(@Nullable Path run, ResolvedConfig wanted, String given)
-      throws Exception {
-    if (tokenTimes != null) {
-      throw new CommandException(ExitCode.USAGE, "--token-times needs a language model");
+  private int trainSupernet(Optional<Path> run, ResolvedConfig wanted) throws Exception {
+    if (tokenTimes != null || newRun.submits()) {
+      throw new CommandException(
+          ExitCode.USAGE, "--token-times and --submit need a language model");
     }
-    wanted.notes().forEach(note -> err.println(note.line()));
+    String given =
+        isBest() ? SupernetTraining.architecture(run.orElseThrow()) : String.valueOf(architecture);
     Architecture choices = GivenArchitecture.choices(given, wanted.settings());
-    LocalTraining training;
-    try {
-      training =
-          LocalTraining.open(
-              Optional.ofNullable(run), wanted, choices, note -> err.println(note.line()));
-    } catch (IOException e) {
-      throw new CommandException(ExitCode.UNREADABLE_RUN, FailureText.of(e), e);
+    ResolvedConfig here = wanted;
+    if (run.isPresent()) {
+      here =
+          beside(run.get(), StartFolder.follow(run.get(), wanted.settings(), wanted, this::note));
     }
-    return inFolder(
-        training.folder(),
-        training.config(),
-        interruption ->
-            new SupernetTraining(out, err, json, output.isQuiet()).train(training, interruption));
+    ResolvedConfig next = SupernetTraining.of(run, here, choices);
+    SearchConfig.Run named = next.settings().run();
+    boolean staysInRun = here.settings().run().id().isEmpty() && !wanted.isGiven(DIRECTORY);
+    if (run.isPresent() && staysInRun && SupernetTraining.isIn(run.get(), next)) {
+      return finishSupernet(run.get(), next, config::resuming);
+    }
+    Path folder = named.directory().resolve(named.id());
+    return SupernetTraining.isIn(folder, next)
+        ? finishSupernet(folder, next, file -> new ConfigSources().resuming(file, Optional.empty()))
+        : follow(LifeCycle.create(CorpusChecks.here(next), LifeCycle::load));
   }
 
-  private interface Stoppable {
-    void run(Interruption interruption) throws Exception;
+  /** Goes on with a supernet's training that has begun in a folder. */
+  private int finishSupernet(Path run, ResolvedConfig next, Function<Path, ConfigSources> changes)
+      throws Exception {
+    if (hasModel(run)) {
+      note(
+          Diagnostic.note(
+              "already-trained",
+              "the architecture is already trained, so this command only shows the result. To train it again, pass other --minibatches, or another --seed or --run-id."));
+      return show(run);
+    }
+    if (!Run.isTraining(run)) {
+      return follow(
+          LifeCycle.amend(RunDirectory.existing(run), changes, this::note, LifeCycle::load));
+    }
+    RunInputs.requireSame(run, next.settings());
+    Path inner = RunFile.TRAINING.in(run);
+    return copyingModel(
+        run,
+        () -> {
+          if (GivenRun.isRun(inner)) {
+            return finishSupernet(inner, next, changes);
+          }
+          Optional<StoredSubnet> state =
+              StoredSubnet.in(run, next.settings().finals().minibatches().orElseThrow());
+          ResolvedConfig planned = at(inner, state.map(one -> one.planned(next)).orElse(next));
+          LocalRun created = LifeCycle.create(CorpusChecks.here(planned), LifeCycle::load);
+          if (state.isPresent()) {
+            state.get().write(inner);
+          }
+          return follow(created);
+        });
   }
 
-  /** Runs a training with the lock and the log of its folder, and returns the exit code. */
-  private int inFolder(Path folder, SearchConfig settings, Stoppable training) throws Exception {
-    boolean showsLog = json || output.isVerbose(settings.log());
-    String id = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
-    awaitLock(folder);
-    try (FolderLock lock = FolderLock.take(folder);
-        Interruption interruption =
-            Interruption.listen(
-                () -> err.println("stopping ... (nas train RUN continues the training)"));
-        RunLogging logging =
-            RunLogging.open(
-                output.log(settings.log(), showsLog),
-                folder,
-                new LogOrigin("train", "local", id),
-                Style.PLAIN,
-                Set.of("training-epoch"),
-                err::println)) {
-      logging.observe(output.diagnostics(settings.log(), showsLog, err::println));
-      training.run(interruption);
-      return interruption.exitCode();
-    }
+  private void note(Diagnostic note) {
+    err.println(note.line());
   }
 
   private @Nullable Path run() throws CommandException {

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.json.JsonText;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrainingJson extends AppenderBase<ILoggingEvent> {
   private final PrintStream out;
+  private final Optional<Objective> ofSupernet;
   private final @Nullable Double time;
 
   /** The lines of the current lease, and those of finished leases that no checkpoint has yet. */
-  private final List<EpochLine> training = new ArrayList<>();
+  private final List<Record> training = new ArrayList<>();
 
-  private final List<EpochLine> unsaved = new ArrayList<>();
+  private final List<Record> unsaved = new ArrayList<>();
 
   private record EpochLine(
       int step,
@@ -31,6 +35,8 @@ public final class TrainingJson extends AppenderBase<ILoggingEvent> {
       double trainPerplexity,
       double seconds,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double microsecondsPerToken) {}
+
+  private record LeaseLine(long minibatches, Map<String, Double> numbers) {}
 
   private record LastLine(
       double loss,
@@ -43,8 +49,10 @@ public final class TrainingJson extends AppenderBase<ILoggingEvent> {
 
   /**
    * @param time the microseconds per token of the cell; null to print none
+   * @param ofSupernet the main objective of a supernet, which gets a line for each lease
    */
-  public TrainingJson(PrintStream out, @Nullable Double time) {
+  public TrainingJson(PrintStream out, @Nullable Double time, Optional<Objective> ofSupernet) {
+    this.ofSupernet = ofSupernet;
     this.time = time;
     this.out = out;
   }
@@ -66,6 +74,11 @@ public final class TrainingJson extends AppenderBase<ILoggingEvent> {
     } else if (LogEvent.FINALIST_TRAINED.label().equals(name)) {
       unsaved.addAll(training);
       training.clear();
+      long done = FinalsLines.number(event, "minibatches").longValue();
+      double value = FinalsLines.number(event, "perplexity").doubleValue();
+      ofSupernet
+          .filter(any -> Double.isFinite(value))
+          .ifPresent(main -> unsaved.add(new LeaseLine(done, Map.of(main.name(), value))));
     } else if (LogEvent.CHECKPOINT_WRITTEN.label().equals(name)
         || LogEvent.SEARCH_FINISHED.label().equals(name)) {
       unsaved.forEach(line -> out.println(JsonText.write(line)));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.api.Decision;
 import org.actornas.api.Evaluation;
 import org.actornas.api.SearchBuilder;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -305,10 +306,41 @@ class SupernetCommandsTest {
     assertThat(SmallSearch.plain("resume", run("t")).err()).contains("net.py", "inputs.json");
     Files.delete(folder.resolve("t/inputs.json"));
     assertThat(SmallSearch.plain("resume", run("t"), "--json").out())
-        .hasLineCount(2)
+        .startsWith("{\"minibatches\":100,")
         .contains("{\"minibatches\":150,\"numbers\":{", "\"steps\":250.0");
     assertThat(nas("train", "t", choices).err()).contains("a run named 't' exists");
     assertThat(SmallSearch.plain("show", run("t")).out()).contains("size 20", "steps 250");
+  }
+
+  @Test
+  void a_training_that_an_earlier_release_has_stored_finishes_from_its_state() throws IOException {
+    Files.writeString(
+        folder.resolve("net.py"),
+        PROGRAM.replace("return 1.0", "return 1 / (70 - int(model['w'][0]))"));
+    nas(
+        "train",
+        "t",
+        "--architecture={layers = 0}",
+        "--minibatches=150",
+        "--set=finals.minibatches-per-lease=50");
+    Path old = Files.createDirectories(folder.resolve("old/best")).getParent();
+    Files.writeString(old.resolve("best/architecture.json"), "{\"layers\":0}\n");
+    Files.writeString(
+        old.resolve("config.conf"),
+        Files.readString(folder.resolve("t/config.conf")).replaceAll("base-architecture = .*", ""));
+    try (Stream<Path> states = Files.list(RunFile.copies(folder.resolve("t")))) {
+      Files.copy(
+          states.filter(file -> file.toString().endsWith("-50.zip")).findAny().orElseThrow(),
+          Files.createDirectories(RunFile.copies(old)).resolve("finals-0-50.zip"));
+    }
+    Files.writeString(folder.resolve("net.py"), PROGRAM.replace("+= 1", "+= 2"));
+
+    // the edited config.conf is no longer signed, so the user names the program
+    String program = "--set=evaluation.command=%s %s".formatted(PYTHON, folder.resolve("net.py"));
+    succeeds(SmallSearch.plain("resume", run("old"), program));
+
+    assertThat(SmallSearch.plain("show", run("old")).out()).contains("steps 250");
+    assertThat(old.resolve("history.jsonl")).doesNotExist();
   }
 
   @Test
@@ -338,7 +370,9 @@ class SupernetCommandsTest {
     Ended ended = nas("train", "t", "--architecture={layers = 0}");
 
     succeeds(ended);
-    assertThat(ended.err()).containsOnlyOnce("has diverged");
+    assertThat(folder.resolve("t/logs/local.jsonl"))
+        .content()
+        .containsOnlyOnce("finalist-diverged");
   }
 
   @Test

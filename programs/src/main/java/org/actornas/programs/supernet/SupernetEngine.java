@@ -87,7 +87,8 @@ public final class SupernetEngine implements Engine {
                 .toAbsolutePath()
                 .resolve(Work.TrainModel.PREFIX + program.folder().getFileName()));
     this.optimizer = new OwnOptimizer();
-    this.training = new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
+    this.training =
+        new ResumableTraining(settings.shelf(), program.folder(), copies, settings.progress());
   }
 
   @Override

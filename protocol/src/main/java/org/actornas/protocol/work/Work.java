@@ -186,6 +186,9 @@ public sealed interface Work {
     /** The beginning of each name. */
     public static final String PREFIX = "finals-";
 
+    /** The name of the state at which a run's only model begins, if the run has such a state. */
+    public static final String FIRST_STATE = PREFIX + 0;
+
     /** The setting with a factor on the learning rate. */
     public static final String OTHER_RATE = "other-rate";
 

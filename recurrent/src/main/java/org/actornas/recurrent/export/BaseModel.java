@@ -131,7 +131,7 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
   }
 
   public static boolean isIn(Path run) {
-    return Files.exists(RunFile.BASE.in(run).resolve(BestCellFolder.WEIGHTS));
+    return Files.isDirectory(RunFile.BASE.in(run));
   }
 
   /** Puts a copy into a run, which then does not depend on the first one. */

@@ -1,22 +1,29 @@
 package org.actornas.search.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
+import org.actornas.runs.json.JsonText;
 import org.actornas.runs.plan.StrategyName;
 
 /** The keys of a run that trains one given model, in place of a search. */
 public final class BaseKeys {
 
   public static final String FOLDER_KEY = "nas.run.base";
-  private static final String MODEL_KEY = "nas.facts.base-architecture";
+  public static final String MODEL_KEY = "nas.facts.base-architecture";
 
   private static final Key<Path> PATH = Key.file("run.base");
 
@@ -30,7 +37,7 @@ public final class BaseKeys {
           List.of(),
           (config, key) ->
               Optional.of(config.getString(key))
-                  .filter(text -> !text.isEmpty())
+                  .filter(text -> !text.isEmpty() && !text.startsWith("{")) // JSON is of a supernet
                   .map(text -> ArchitectureText.parse(text).architecture()),
           any -> true);
 
@@ -45,10 +52,45 @@ public final class BaseKeys {
           "finals.rounds",
           "finals.minibatches",
           "facts.code",
+          "run.strategy-class");
+
+  private static final List<String> MACHINE =
+      List.of("workers.count", "tensorflow.intra-op-threads", "tensorflow.inter-op-threads");
+
+  /** The keys that would bring in another architecture or another length. */
+  private static final List<String> RESET_OF_SUPERNET =
+      List.of(
+          "budget",
+          "constraints",
+          "start-with",
+          "finals.rounds",
+          "finals.front",
+          "finals.bounds",
+          "facts.bound-decision",
+          "supernet.designs",
+          "supernet.other-rate",
+          "search.retrained-cells",
           "run.strategy-class",
-          "workers.count",
-          "tensorflow.intra-op-threads",
-          "tensorflow.inter-op-threads");
+          "run.warm-start");
+
+  private static final Map<String, Object> SUPERNET_VALUES =
+      Map.of(
+          "run.strategy",
+          StrategyName.RANDOM.label(),
+          "search.epochs",
+          1,
+          "search.shared-minibatches",
+          0,
+          "search.controller-steps",
+          1,
+          "search.final-samples",
+          1,
+          "finals.budget",
+          1,
+          "finals.candidates",
+          1,
+          "finals.halving-share",
+          0);
 
   /** A short text can fill two streams, and batch normalization allows no fewer. */
   private static final Map<String, Object> VALUES =
@@ -81,12 +123,7 @@ public final class BaseKeys {
    */
   public static ResolvedConfig with(
       ResolvedConfig first, Optional<Path> folder, ArchitectureJson model) {
-    Config defaults = Reference.VALUES.resolve();
-    ResolvedConfig config = first;
-    for (String key :
-        first.settings().settings(RESET.stream().map("nas."::concat).toList()).keySet()) {
-      config = first.isGiven(key) ? config : config.with(key, defaults.getAnyRef(key));
-    }
+    ResolvedConfig config = reset(reset(first, RESET, first::isGiven), MACHINE, first::isGiven);
     return ofOneModel(config)
         .with("nas.facts.text", "")
         .with("nas.run.warm-start", "")
@@ -96,6 +133,47 @@ public final class BaseKeys {
         .with(
             FOLDER_KEY,
             folder.map(path -> path.toAbsolutePath().normalize().toString()).orElse(""));
+  }
+
+  /**
+   * Turns the configuration of a supernet into that of a run which trains one architecture. The
+   * search space has no other one, and the shared weights stay as the program has made them.
+   */
+  public static ResolvedConfig ofSupernet(ResolvedConfig first, Architecture one, int minibatches) {
+    SearchSpace space = first.settings().space();
+    List<ConfigObject> decisions = new ArrayList<>();
+    space
+        .choicesOf(one)
+        .forEach(
+            (name, value) ->
+                decisions.add(
+                    ConfigFactory.parseString(
+                            "name = %s, choices = [%s]"
+                                .formatted(JsonText.write(name), JsonText.write(value)))
+                        .root()));
+    boolean trainsTrials = first.settings().search().trainsTrials();
+    ResolvedConfig config =
+        reset(reset(first, RESET_OF_SUPERNET, any -> false), MACHINE, first::isGiven);
+    for (Map.Entry<String, Object> key : SUPERNET_VALUES.entrySet()) {
+      config = config.with("nas." + key.getKey(), key.getValue());
+    }
+    return config
+        .with("nas.search.pretrained", !trainsTrials)
+        .with("nas.search.trial-minibatches", trainsTrials ? 1 : 0)
+        .with("nas.search-space.decisions", decisions)
+        .with("nas.finals.minibatches", minibatches)
+        .with(MODEL_KEY, space.json(one));
+  }
+
+  private static ResolvedConfig reset(
+      ResolvedConfig first, List<String> keys, Predicate<String> stays) {
+    Config defaults = Reference.VALUES.resolve();
+    ResolvedConfig config = first;
+    for (String key :
+        first.settings().settings(keys.stream().map("nas."::concat).toList()).keySet()) {
+      config = stays.test(key) ? config : config.with(key, defaults.getAnyRef(key));
+    }
+    return config;
   }
 
   /** Sets the keys that leave nothing to search, and gives the run the training's time. */

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
+import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.transfer.FolderShelf;
+import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.form.ArchitectureJson;
@@ -78,8 +81,14 @@ public record StoredTraining(Checkpoint state, ArchitectureJson model, String te
 
   /** Puts the state where the worker of a new run with these settings begins. */
   public void write(Path run, SearchConfig settings) throws IOException {
-    Path folder = RunFile.WINNER_CHECKPOINT.in(RunFile.BASE.in(run));
-    var _ = new TrainingCheckpoints(folder, identity(settings, model, textHash)).save(state);
+    Path copies = Files.createDirectories(RunFile.copies(run));
+    Path folder = Files.createTempDirectory(copies, Work.TrainModel.PREFIX);
+    var _ =
+        new TrainingCheckpoints(
+                RunFile.WINNER_CHECKPOINT.in(folder), identity(settings, model, textHash))
+            .save(state);
+    FolderShelf.in(copies).save(Work.TrainModel.FIRST_STATE, folder, () -> {});
+    Disk.deleteAll(folder);
   }
 
   private static Identity identity(SearchConfig settings, ArchitectureJson model, String textHash) {

@@ -29,6 +29,7 @@ public final class ResumableTraining {
 
   private final FolderShelf shelf;
   private final Path workspace;
+  private final Path copies;
   private final Runnable progress;
 
   /** The latest save, and whether it has succeeded. */
@@ -37,9 +38,11 @@ public final class ResumableTraining {
   /**
    * @param shelf keeps the states
    * @param workspace the folder in which states are unpacked
+   * @param copies the folder in which a run on this machine may have a first state
    * @param progress shows the worker that the lease advances
    */
-  public ResumableTraining(FolderShelf shelf, Path workspace, Runnable progress) {
+  public ResumableTraining(FolderShelf shelf, Path workspace, Path copies, Runnable progress) {
+    this.copies = copies;
     this.shelf = shelf;
     this.workspace = workspace;
     this.progress = progress;
@@ -60,6 +63,8 @@ public final class ResumableTraining {
       }
       if (work.from() > 0 && !(work.continues() && model.recall())) {
         load(work, model);
+      } else if (work.from() == 0 && work.restarts() == 0 && hasFirstState()) {
+        load(work, model, Work.TrainModel.FIRST_STATE, work.until());
       }
       Report trained = model.train();
       return work.assists() || model.hasDiverged(trained) ? trained : save(work, model, trained);
@@ -87,10 +92,18 @@ public final class ResumableTraining {
     if (found < work.from()) {
       logLost(Work.TrainModel.state(work.name(), work.from()), "it is missing");
     }
-    if (found == 0) {
-      return;
+    if (found > 0) {
+      load(work, model, Work.TrainModel.state(work.name(), found), found);
     }
-    String state = Work.TrainModel.state(work.name(), found);
+  }
+
+  /** A first state takes the place of the first lease. Only a run on this machine can have one. */
+  private boolean hasFirstState() {
+    return Files.exists(copies.resolve(Work.TrainModel.FIRST_STATE + ".zip"));
+  }
+
+  private void load(Work.TrainModel work, Trainable model, String state, long found)
+      throws IOException {
     Path folder = newFolder(work);
     try {
       shelf.load(state, folder, model.readers(), progress);

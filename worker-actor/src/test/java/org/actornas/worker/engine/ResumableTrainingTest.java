@@ -88,7 +88,7 @@ class ResumableTrainingTest {
   }
 
   private ResumableTraining training(Runnable progress) {
-    return new ResumableTraining(FolderShelf.in(folder), folder, progress);
+    return new ResumableTraining(FolderShelf.in(folder), folder, folder, progress);
   }
 
   private static Work.TrainModel steps(long from, long until) {

@@ -57,7 +57,8 @@ public record LeaseRunner(
             : RunFile.copies(seat.run());
     try (TrainableModel model = new TrainableModel(this, work, listener)) {
       Report report =
-          new ResumableTraining(seat.shelf(), workspace, this::showProgress).run(work, model);
+          new ResumableTraining(seat.shelf(), workspace, workspace, this::showProgress)
+              .run(work, model);
       long alone = model.minibatches();
       long steps = work.team().map(team -> team.workers() * team.steps(alone)).orElse(alone);
       return new Outcome.Evaluated(List.of(report), steps * sizes.tokens(), 0)

@@ -1,12 +1,9 @@
 package org.actornas.recurrent.training.lease;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objective;
@@ -92,7 +89,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
       return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
     }
     if (!hasWeights) {
-      begin();
+      trainer.initialize();
     }
     runner.shared().prepare(trainer, work);
     if (work.team().isPresent()) {
@@ -102,20 +99,6 @@ final class TrainableModel implements Trainable, AutoCloseable {
     Report report = work.assists() ? assist(lease()) : measure(lease());
     hasTrained = true;
     return report;
-  }
-
-  /** A run may have a first state in its folder base/. Otherwise the weights are random. */
-  private void begin() {
-    Path first = RunFile.BASE.in(runner.seat().run());
-    if (work.restarts() > 0 || !Files.isDirectory(RunFile.WINNER_CHECKPOINT.in(first))) {
-      trainer.initialize();
-      return;
-    }
-    try {
-      trainer.resume(model.load(first));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private Report assist(TrainingLease lease) {
