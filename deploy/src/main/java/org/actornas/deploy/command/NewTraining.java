@@ -2,14 +2,16 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
 import org.actornas.recurrent.speed.TokenTimesFile;
+import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.Run;
@@ -75,10 +77,15 @@ record NewTraining(
 
   /** Begins at the state that a run has stored, if it has one. That state is of one worker. */
   NewTraining fromStateOf(Path run, SearchConfig settings) throws SearchFailedException {
-    Optional<StoredTraining> state = StoredTraining.read(run, settings, model, corpus.hash());
+    Optional<StoredTraining> state = StoredTraining.read(run, identity(settings));
     return state.isEmpty()
         ? this
         : new NewTraining(config.with("nas.workers.count", 1), model, corpus, origin, state);
+  }
+
+  private Identity identity(SearchConfig settings) {
+    return TrainingCheckpoints.identity(
+        settings.trainingOf(corpus.hash()), model.architecture(), model.nodeForm());
   }
 
   /** The folder that the configuration names, if it has a run. */
@@ -101,8 +108,8 @@ record NewTraining(
     if (Run.isTraining(folder)) {
       return GivenArchitecture.best(folder).or(stored.recipe().cells()).equals(model);
     }
-    return stored.recipe() instanceof FurtherRecipe one
-        && one.model().equals(model.architecture())
+    List<String> key = List.of(BaseKeys.MODEL_KEY);
+    return stored.settings(key).equals(config.settings().settings(key))
         && stored.trainingOf("").equals(config.settings().trainingOf(""))
         && TrainingRun.textHash(folder).orElse(corpus.hash()).equals(corpus.hash());
   }
@@ -150,7 +157,7 @@ record NewTraining(
         run.write(here);
       }
       if (stored.isPresent()) {
-        stored.get().write(run.path(), here.settings());
+        stored.get().write(run.path(), identity(here.settings()));
       }
     } catch (IOException e) {
       throw LifeCycle.unwritable(run.path(), e);

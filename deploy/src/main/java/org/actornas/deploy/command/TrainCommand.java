@@ -2,10 +2,12 @@ package org.actornas.deploy.command;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -333,7 +335,10 @@ final class TrainCommand implements Callable<Integer> {
     }
     // the result of a search would call the weights of a supernet pretrained
     boolean hasOwnResult = json ? !newRun.reportsAsSearch() : isSupernet;
-    PrintStream result = hasOwnResult ? new PrintStream(OutputStream.nullOutputStream()) : out;
+    PrintStream result =
+        hasOwnResult
+            ? new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)
+            : out;
     var lines =
         new TrainingJson(
             out,
@@ -345,7 +350,9 @@ final class TrainCommand implements Callable<Integer> {
             .runCreated(run, json, output, printsLines ? List.of(lines) : List.of());
     Path folder = run.directory().path();
     if (code != ExitCode.OK.code()) {
-      log("stopped; %s continues".formatted(SuggestedCommand.of("resume", folder.toString())));
+      if (hasOwnResult) {
+        log("stopped; %s continues".formatted(SuggestedCommand.of("resume", folder.toString())));
+      }
       return code;
     }
     return hasOwnResult || !hasModel(folder) ? show(folder) : code;
@@ -418,7 +425,10 @@ final class TrainCommand implements Callable<Integer> {
           }
           Optional<StoredSubnet> state =
               StoredSubnet.in(run, next.settings().finals().minibatches().orElseThrow());
-          ResolvedConfig planned = at(inner, state.map(one -> one.planned(next)).orElse(next));
+          ResolvedConfig planned = at(inner, next);
+          for (var key : state.map(one -> one.keys(next.merged())).orElse(Map.of()).entrySet()) {
+            planned = planned.with(key.getKey(), key.getValue());
+          }
           LocalRun created = LifeCycle.create(CorpusChecks.here(planned), LifeCycle::load);
           if (state.isPresent()) {
             state.get().write(inner);

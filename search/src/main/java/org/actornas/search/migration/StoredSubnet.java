@@ -1,5 +1,6 @@
 package org.actornas.search.migration;
 
+import com.typesafe.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.regex.Pattern;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.work.Work.TrainModel;
-import org.actornas.search.config.ResolvedConfig;
 
 /**
  * The newest state of a supernet's architecture that an earlier release trained without the actors.
@@ -38,22 +38,24 @@ public record StoredSubnet(Path file, int restarts, int minibatches) {
                 .thenComparingInt(StoredSubnet::minibatches));
   }
 
-  /** Lets the first lease of one worker end at this state, and keeps the state's learning rate. */
-  public ResolvedConfig planned(ResolvedConfig config) {
-    int length = config.settings().finals().minibatches().orElseThrow();
+  /**
+   * Returns the keys that let the first lease of one worker end at this state, and that keep the
+   * state's learning rate.
+   */
+  public Map<String, Object> keys(Config run) {
+    int length = run.getInt("nas.finals.minibatches");
+    String lease = "nas.finals.minibatches-per-lease";
     String rate = "nas.supernet.rate-factor";
-    double slowed = List.of(1.0, 1.0 / 2, 1.0 / 8, 1.0 / 64).get(restarts);
-    return config
-        .with("nas.workers.count", 1)
-        .with(rate, slowed * config.merged().getDouble(rate))
-        .with(
-            "nas.finals.minibatches-per-lease",
-            Math.max(minibatches, config.settings().finals().lease()))
-        .with(
-            "nas.finals.rounds",
-            List.of(
-                Map.of("goal", minibatches, "total", length),
-                Map.of("goal", length, "total", length)));
+    return Map.of(
+        "nas.workers.count",
+        1,
+        rate,
+        List.of(1.0, 1.0 / 2, 1.0 / 8, 1.0 / 64).get(restarts) * run.getDouble(rate),
+        lease,
+        Math.max(minibatches, run.getInt(lease)),
+        "nas.finals.rounds",
+        List.of(
+            Map.of("goal", minibatches, "total", length), Map.of("goal", length, "total", length)));
   }
 
   /** Puts the state where the worker of a new run begins. */

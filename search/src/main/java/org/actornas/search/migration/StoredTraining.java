@@ -12,18 +12,16 @@ import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.TrainingResult;
-import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.training.Checkpoint;
 import org.actornas.recurrent.training.EndReason;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.config.SearchConfig;
 
 /**
  * The state of a training that an earlier release ran without the actors. It lies in {@code
  * checkpoints/from-scratch/}, and becomes the first state of a new run.
  */
-public record StoredTraining(Checkpoint state, ArchitectureJson model, String textHash) {
+public record StoredTraining(Checkpoint state) {
   /** Whether a folder has the state of a training that its model does not include. */
   public static boolean isInterrupted(Path run) throws IOException {
     if (Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(run))) {
@@ -61,15 +59,14 @@ public record StoredTraining(Checkpoint state, ArchitectureJson model, String te
    *
    * @throws SearchFailedException if all are damaged, or belong to other settings or another text
    */
-  public static Optional<StoredTraining> read(
-      Path run, SearchConfig settings, ArchitectureJson model, String textHash)
+  public static Optional<StoredTraining> read(Path run, Identity identity)
       throws SearchFailedException {
     Path folder = RunFile.TRAINING_CHECKPOINTS.in(run);
     try {
-      return new TrainingCheckpoints(folder, identity(settings, model, textHash))
+      return new TrainingCheckpoints(folder, identity)
           .load()
           .map(Restored::value)
-          .map(state -> new StoredTraining(state, model, textHash));
+          .map(StoredTraining::new);
     } catch (IOException e) {
       throw new SearchFailedException(
           SearchFailedException.Reason.FILES,
@@ -79,20 +76,12 @@ public record StoredTraining(Checkpoint state, ArchitectureJson model, String te
     }
   }
 
-  /** Puts the state where the worker of a new run with these settings begins. */
-  public void write(Path run, SearchConfig settings) throws IOException {
+  /** Puts the state where the worker of a new run with this identity begins. */
+  public void write(Path run, Identity identity) throws IOException {
     Path copies = Files.createDirectories(RunFile.copies(run));
     Path folder = Files.createTempDirectory(copies, Work.TrainModel.PREFIX);
-    var _ =
-        new TrainingCheckpoints(
-                RunFile.WINNER_CHECKPOINT.in(folder), identity(settings, model, textHash))
-            .save(state);
+    var _ = new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(folder), identity).save(state);
     FolderShelf.in(copies).save(Work.TrainModel.FIRST_STATE, folder, () -> {});
     Disk.deleteAll(folder);
-  }
-
-  private static Identity identity(SearchConfig settings, ArchitectureJson model, String textHash) {
-    return TrainingCheckpoints.identity(
-        settings.trainingOf(textHash), model.architecture(), model.nodeForm());
   }
 }
