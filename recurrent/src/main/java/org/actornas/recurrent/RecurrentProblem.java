@@ -128,7 +128,10 @@ public record RecurrentProblem(
         "nas." + recipe.sharedKeys(), shared.sizing(), recipe.cells().nodeForm(), text);
     try {
       text.requireStreams(
-          Split.TRAIN, recipe.sharedKeys() + ".batch-size", shared.batch(), shared.steps());
+          Split.TRAIN,
+          recipe.sharedKeys() + ".batch-size",
+          shared.batch(),
+          recipe.searches() ? shared.steps() : 1);
       text.requireStreams(Split.VALID, "evaluation.batch-size", validation.batch(), shared.steps());
       text.requireStreams(Split.VALID, "evaluation.split-streams", validation.splitStreams(), 1);
     } catch (CorpusException e) {
