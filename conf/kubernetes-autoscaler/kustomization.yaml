@@ -4,8 +4,8 @@
 # An idle cluster has no workers for which nas submit could size a model. So announce maxReplicaCount times the
 # workers of one pod, and with kubernetes-gpu.yaml also the GiB of the smallest card:
 #
-#   nas submit --text book.txt --recipe one-stage --time 1h --expect-workers 8
-#   nas submit --text book.txt --recipe one-stage --time 1h --expect-workers 8 --expect-gpu-memory 16
+#   nas submit book.txt --time 1h --expect-workers 8
+#   nas submit book.txt --time 1h --expect-workers 8 --expect-gpu-memory 16
 #
 # No autoscaler has run with these files. docs/compose.md says what is tested.
 apiVersion: kustomize.config.k8s.io/v1alpha1

@@ -45,7 +45,7 @@ def search_text(
         ConfigurationError: An argument is wrong.
         SearchError: The text cannot be read, or the search has failed.
     """
-    keys = {"run.recipe": "one-stage", "corpus.tokens": "subwords"} | configuration.flat(settings or {})
+    keys = {"corpus.tokens": "subwords"} | configuration.flat(settings or {})
     runs = Path(keys.get("run.directory", "runs")).absolute()
     given = {
         "corpus.path": _path(text) if isinstance(text, (str, os.PathLike)) else _stored(text, runs),

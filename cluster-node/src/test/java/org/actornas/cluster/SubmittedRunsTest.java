@@ -43,7 +43,7 @@ class SubmittedRunsTest {
   }
 
   private String config(int hidden) throws IOException {
-    return "nas { corpus.path = \"%s\", model { hidden-size = %d, embedding-size = %d, batch-size = 64, bptt-steps = 5 } }"
+    return "nas { run.recipe = fixed, corpus.path = \"%s\", model { hidden-size = %d, embedding-size = %d, batch-size = 64, bptt-steps = 5 } }"
         .formatted(SmallRuns.corpus(folder), hidden, hidden);
   }
 

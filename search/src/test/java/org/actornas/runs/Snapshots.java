@@ -25,7 +25,7 @@ public final class Snapshots {
    */
   public static RunSnapshot of(
       RunState state, int epochs, List<Trial> history, String... settings) {
-    ConfigSources sources = new ConfigSources();
+    ConfigSources sources = new ConfigSources().assignment("run.recipe=fixed");
     sources.assignment("finals.budget=0");
     List.of(settings).forEach(sources::assignment);
     return of(

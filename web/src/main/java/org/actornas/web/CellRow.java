@@ -10,7 +10,6 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
-import org.actornas.protocol.work.Report;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.TrialState;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +40,10 @@ record CellRow(
     String worker,
     long policyVersion,
     long weightsVersion,
-    @Nullable Report report,
+    @Nullable ReportView report,
     double meanReward,
     int repeats,
-    Report result,
+    ReportView result,
     double value,
     double meanValue,
     List<@Nullable String> choices,
@@ -78,10 +77,10 @@ record CellRow(
         trial.origin().worker(),
         trial.origin().policyVersion(),
         trial.origin().weightsVersion(),
-        record.presentation().program().isPresent() ? trial.result() : null,
+        record.presentation().program().isPresent() ? ReportView.of(trial.result()) : null,
         mean.map(entry -> entry.report().reward()).orElse(Double.NaN),
         mean.map(Ranking.Entry::counted).orElse(0),
-        trial.result(),
+        ReportView.of(trial.result()),
         record.objectives().of(trial),
         mean.map(entry -> record.objectives().of(entry.trial())).orElse(Double.NaN),
         choices(record.problem().space(), trial.architecture()),

@@ -17,7 +17,6 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
-import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
@@ -203,10 +202,10 @@ record RunDetails(
       String text,
       double perplexity,
       String measuredOn,
-      @Nullable Report report,
+      @Nullable ReportView report,
       int repeats,
       String stage,
-      Report result,
+      ReportView result,
       double value,
       int line,
       long step,

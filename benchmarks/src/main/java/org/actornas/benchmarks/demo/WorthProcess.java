@@ -59,7 +59,8 @@ public final class WorthProcess {
     Path runs = Files.createTempDirectory(directory, "worth-");
     List<Searches> all = new ArrayList<>();
     for (int seed : SEEDS) {
-      List<String> options = new ArrayList<>(List.of("--text=" + text, "--seed=" + seed));
+      List<String> options =
+          new ArrayList<>(List.of("--text=" + text, "--recipe=parts", "--seed=" + seed));
       if (!text.equals(ConfiguredCorpus.GLOSSES)) {
         options.add(TIME);
       }

@@ -19,6 +19,7 @@ public final class ProductSettings {
 
   private ProductSettings(String preset) {
     sources.preset(preset);
+    sources.option("benchmark", "run.recipe", "fixed");
     sources.option("benchmark", "finals.budget", 0); // these settings measure the search itself
   }
 

@@ -33,6 +33,7 @@ class WorthProcessTest {
             .tokenize(new Reading(256, Reading.Tokens.SUBWORDS, ""));
     TrainingSettings settings =
         new ConfigSources()
+            .assignment("run.recipe=bounded")
             .assignment("from-scratch.parameters=4k")
             .assignment("from-scratch.score-streams=1")
             .resolve()

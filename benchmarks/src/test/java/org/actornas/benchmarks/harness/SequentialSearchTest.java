@@ -136,7 +136,7 @@ class SequentialSearchTest {
   }
 
   private static SearchParts parts(String... assignments) throws InvalidConfigException {
-    ConfigSources sources = new ConfigSources();
+    ConfigSources sources = new ConfigSources().assignment("run.recipe=fixed");
     Stream.concat(
             Stream.of(
                 "finals.budget=0",

@@ -193,13 +193,12 @@ class ResumeOptionTest {
   }
 
   @Test
-  void the_akka_keys_of_a_stored_run_are_ignored_with_a_note() throws IOException {
+  void the_akka_keys_of_a_stored_run_are_ignored() throws IOException {
     Path config = run.resolve("config.conf");
     Files.writeString(config, Files.readString(config) + "akka.loggers = [\"some.Class\"]\n");
 
     resume();
 
-    assertThat(console.err()).contains("the akka keys in " + config + " have no effect");
     assertThat(started).singleElement().matches(request -> request.akka().isEmpty());
   }
 

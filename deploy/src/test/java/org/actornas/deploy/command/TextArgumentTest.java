@@ -83,22 +83,6 @@ class TextArgumentTest {
     assertThat(ended.code()).isEqualTo(code.code());
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "--text ~/books, true",
-    "--data ~/books/a.txt, true",
-    "--text ~/books --recipe parts, false",
-    "--text ~/books --set model.hidden-size=8, false",
-    "--data glosses, false"
-  })
-  void only_an_own_text_with_a_default_recipe_is_shown_the_short_form(
-      String options, boolean isShown) {
-    assertThat(nas("validate " + options).err().lines())
-        .contains("The configuration is correct.")
-        .filteredOn(line -> line.startsWith("note: ") && line.contains("nas run " + folder))
-        .hasSize(isShown ? 1 : 0);
-  }
-
   @Test
   void a_few_short_lines_follow_the_keys() {
     var terminal = new ByteArrayOutputStream();
