@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.actornas.cluster.client.ClusterStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.json.JsonText;
+import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 
 class StatusViewTest {
   private static ClusterStatus json(String text) throws Exception {
-    return JsonText.read(text.replace('\'', '"'), ClusterStatus.class);
+    String objective = JsonText.write(ObjectiveRow.of(Objectives.PERPLEXITY));
+    String whole = text.replace("'search':{", "'search':{'objective':" + objective + ",");
+    return JsonText.read(whole.replace('\'', '"'), ClusterStatus.class);
   }
 
   @Test
