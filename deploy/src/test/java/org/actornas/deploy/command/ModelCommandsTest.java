@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.StoredRuns;
@@ -237,7 +238,8 @@ class ModelCommandsTest {
     assertFails(
         nas("generate", copyOfBest(run)), ExitCode.UNREADABLE_RUN, "result.json is missing");
 
-    Files.delete(run.resolve("best/architecture.json"));
+    Files.delete(run.resolve("run.json"));
+    Disk.deleteAll(run.resolve("checkpoints"));
     assertFails(nas("generate", run), ExitCode.UNREADABLE_RUN, "Let its search finish");
   }
 

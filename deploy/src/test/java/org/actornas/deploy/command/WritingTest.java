@@ -95,6 +95,7 @@ class WritingTest {
             name,
             "--seed=1",
             "--workers=1",
+            "--recipe=bounded",
             "--parameters=15k",
             "--set=from-scratch.epochs=4",
             "--set=from-scratch.batch-size=8",
