@@ -17,13 +17,11 @@ import org.actornas.text.compact.PackedNumbers;
  *
  * @param name the name of the text, for error messages
  * @param words the distinct words, by number
- * @param firstLines the 1-based line number of each word's first occurrence
  * @param counts the frequency of each word
  * @param numbers the text as a sequence of word numbers, including {@code <eos>}
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes the arrays, which may be large
-record NumberedText(
-    String name, List<String> words, int[] firstLines, int[] counts, PackedNumbers numbers) {
+record NumberedText(String name, List<String> words, int[] counts, PackedNumbers numbers) {
 
   /** Numbers the words of a text as they arrive. */
   static final class Builder {
@@ -37,9 +35,8 @@ record NumberedText(
         Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / HEAP_PER_TOKEN);
     private final Map<String, Integer> known = new LinkedHashMap<>();
     private final PackedNumbers numbers = new PackedNumbers();
-    private int[] firstLines = new int[1];
+
     private int[] counts = new int[1];
-    private int line = 1;
 
     Builder(String name) {
       this.name = name;
@@ -60,13 +57,10 @@ record NumberedText(
         known.put(word, number);
         if (number == counts.length) {
           counts = Arrays.copyOf(counts, 2 * number);
-          firstLines = Arrays.copyOf(firstLines, 2 * number);
         }
-        firstLines[number] = line;
       }
       counts[number]++;
       numbers.add(number);
-      line += word.equals(Vocabulary.END_OF_SENTENCE) ? 1 : 0;
     }
 
     private String tooLong() {
@@ -81,40 +75,32 @@ record NumberedText(
 
     NumberedText build() {
       return new NumberedText(
-          name,
-          List.copyOf(known.keySet()),
-          Arrays.copyOf(firstLines, known.size()),
-          Arrays.copyOf(counts, known.size()),
-          numbers);
+          name, List.copyOf(known.keySet()), Arrays.copyOf(counts, known.size()), numbers);
     }
   }
 
   /** Decodes the output of {@link #encode}. */
   static NumberedText decode(String name, byte[] bytes) {
     IntBuffer integers = ByteBuffer.wrap(bytes).asIntBuffer();
-    int[] lines = new int[integers.get()];
+    int[] counts = new int[integers.get()];
     int[] sequence = new int[integers.get()];
-    int start = integers.get(lines).get(sequence).position() * Integer.BYTES;
+    int start = integers.get(sequence).position() * Integer.BYTES;
     String words = new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
-    int[] counts = new int[lines.length];
     PackedNumbers numbers = new PackedNumbers();
     for (int number : sequence) {
       counts[number]++;
       numbers.add(number);
     }
-    return new NumberedText(name, List.of(words.split(" ")), lines, counts, numbers);
+    return new NumberedText(name, List.of(words.split(" ")), counts, numbers);
   }
 
-  /**
-   * Serializes this text: the two lengths, the first lines, the numbers, then the space-separated
-   * words.
-   */
+  /** Serializes this text: the two lengths, the numbers, then the space-separated words. */
   byte[] encode() {
     byte[] text = String.join(" ", words).getBytes(StandardCharsets.UTF_8);
-    int start = (2 + firstLines.length + numbers.size()) * Integer.BYTES;
+    int start = (2 + numbers.size()) * Integer.BYTES;
     ByteBuffer bytes = ByteBuffer.allocate(start + text.length).put(start, text);
     IntBuffer integers = bytes.asIntBuffer();
-    integers.put(firstLines.length).put(numbers.size()).put(firstLines);
+    integers.put(words.size()).put(numbers.size());
     numbers.forEach(integers::put);
     return bytes.array();
   }
