@@ -57,7 +57,7 @@ public final class NativeCalls<R extends AutoCloseable> {
    * @param name the name of the thread
    * @param onFailure maps an exception thrown by a call to the one that the caller receives
    */
-  static <R extends AutoCloseable> NativeCalls<R> onOwnThread(
+  public static <R extends AutoCloseable> NativeCalls<R> onOwnThread(
       String name, UnaryOperator<Throwable> onFailure, Supplier<? extends R> open) {
     ExecutorService thread =
         Executors.newSingleThreadExecutor(
@@ -110,7 +110,7 @@ public final class NativeCalls<R extends AutoCloseable> {
   }
 
   /** Whether {@link #close} has closed the resource. */
-  synchronized boolean isClosed() {
+  public synchronized boolean isClosed() {
     return closing != null && closing.isDone() && !closing.isCompletedExceptionally();
   }
 

@@ -12,6 +12,7 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.Rounds;
 import org.actornas.benchmarks.harness.Rounds.Timed;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
@@ -142,7 +143,7 @@ public final class StepProcess implements AutoCloseable {
             session,
             random);
     this.architectures =
-        SearchStrategy.open(
+        Strategies.open(
             StrategyName.RANDOM,
             config.policy(),
             config.space(),

@@ -10,6 +10,7 @@ import org.actornas.controller.schedule.SuccessiveHalving;
 import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
@@ -47,7 +48,7 @@ final class OwnTuner implements Tuner {
     this.random = new CounterRandom(seed);
     this.untried = new Untried(task.space());
     this.strategy =
-        SearchStrategy.open(
+        Strategies.open(
             name,
             POLICY,
             task.space(),

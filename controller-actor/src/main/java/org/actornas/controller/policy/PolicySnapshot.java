@@ -57,7 +57,7 @@ public record PolicySnapshot(long version, Map<String, float[]> variables) {
   }
 
   /** Whether a variable with this name is an Adam moment. */
-  static boolean isMoment(String name) {
+  public static boolean isMoment(String name) {
     return name.endsWith(FIRST_MOMENT) || name.endsWith(SECOND_MOMENT);
   }
 

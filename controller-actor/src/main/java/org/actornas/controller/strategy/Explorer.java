@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.architecture.Architecture;
 
@@ -23,17 +22,9 @@ public interface Explorer {
   /** Returns a function that proposes one architecture per call. */
   Function<RandomGenerator, Architecture> explore(List<Member> population);
 
-  /**
-   * What a search knows besides results.
-   *
-   * @param running the architectures that are being evaluated
-   * @param isNew whether an architecture has not been tried
-   */
-  record Context(List<Architecture> running, Predicate<Architecture> isNew) {}
-
   /** Proposes with regard to a context; empty if the explorer has no use for one. */
   default Optional<Architecture> propose(
-      List<Member> population, Context context, RandomGenerator random) {
+      List<Member> population, SearchStrategy.Context context, RandomGenerator random) {
     return Optional.empty();
   }
 

@@ -41,7 +41,8 @@ public record Guidance(
       samples.addAll(untried.get().from(strategy, counter, left - given.size()));
     } else if (count - given.size() == 1 && !running.isEmpty()) {
       samples.add(
-          strategy.propose(counter, new Explorer.Context(running, one -> !running.contains(one))));
+          strategy.propose(
+              counter, new SearchStrategy.Context(running, one -> !running.contains(one))));
     } else {
       samples.addAll(strategy.propose(counter, count - given.size()));
     }

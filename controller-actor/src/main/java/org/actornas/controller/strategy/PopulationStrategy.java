@@ -49,7 +49,7 @@ final class PopulationStrategy implements SearchStrategy {
   }
 
   @Override
-  public SampledArchitecture propose(long counter, Explorer.Context context) {
+  public SampledArchitecture propose(long counter, SearchStrategy.Context context) {
     RandomGenerator draws = random.at(Purpose.ARCHITECTURE, counter);
     return shares.describe(
         explorer.propose(population, context, draws).orElseGet(() -> next.apply(draws)));

@@ -119,16 +119,19 @@ final class PredictorSearch implements Explorer {
             .skip(repeats ? Math.max(0, population.size() - REST) : 0)
             .map(Member::architecture)
             .collect(Collectors.toSet());
-    return random -> next(population, new Context(List.of(), one -> !known.contains(one)), random);
+    return random ->
+        next(
+            population, new SearchStrategy.Context(List.of(), one -> !known.contains(one)), random);
   }
 
   @Override
   public Optional<Architecture> propose(
-      List<Member> population, Context context, RandomGenerator random) {
+      List<Member> population, SearchStrategy.Context context, RandomGenerator random) {
     return Optional.of(next(population, context, random));
   }
 
-  private Architecture next(List<Member> population, Context context, RandomGenerator random) {
+  private Architecture next(
+      List<Member> population, SearchStrategy.Context context, RandomGenerator random) {
     List<Architecture> running =
         context.running().stream()
             .skip(Math.max(0, context.running().size() - MOST_RUNNING))
@@ -156,7 +159,7 @@ final class PredictorSearch implements Explorer {
 
   /** Makes half of the proposals of a long search for one optimum of ranges. */
   private Optional<Architecture> refined(
-      List<Member> population, Context context, RandomGenerator random) {
+      List<Member> population, SearchStrategy.Context context, RandomGenerator random) {
     if (population.size() <= LONG
         || sharesWeights()
         || !objectives.others().isEmpty()
@@ -184,7 +187,7 @@ final class PredictorSearch implements Explorer {
   private Architecture predicted(
       List<Member> population,
       List<Architecture> running,
-      Context context,
+      SearchStrategy.Context context,
       RandomGenerator random) {
     AcquisitionSearch acquisition =
         new AcquisitionSearch(

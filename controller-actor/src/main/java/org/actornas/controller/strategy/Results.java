@@ -98,7 +98,7 @@ public record Results(
    * noise, so one update with sqrt(n) times the rate moves as far as n updates (Malladi et al.,
    * 2022, arXiv 2205.10287).
    */
-  float rateFactor() {
+  public float rateFactor() {
     return (float) Math.sqrt(steps);
   }
 

@@ -67,9 +67,9 @@ public final class SteeredStrategy implements SearchStrategy {
   }
 
   @Override
-  public SampledArchitecture propose(long counter, Explorer.Context context) {
-    Explorer.Context within =
-        new Explorer.Context(context.running(), context.isNew().and(this::isWithinBounds));
+  public SampledArchitecture propose(long counter, SearchStrategy.Context context) {
+    SearchStrategy.Context within =
+        new SearchStrategy.Context(context.running(), context.isNew().and(this::isWithinBounds));
     return repaired(List.of(strategy.propose(counter, within)), counter).get(0);
   }
 

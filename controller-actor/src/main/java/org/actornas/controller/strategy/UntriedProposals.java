@@ -42,13 +42,14 @@ public record UntriedProposals(
     List<SampledArchitecture> samples = new ArrayList<>();
     for (int i = 0; i < left; i++) {
       samples.add(
-          one(strategy, firstCounter + i, new Explorer.Context(List.copyOf(chosen), isNew)));
+          one(strategy, firstCounter + i, new SearchStrategy.Context(List.copyOf(chosen), isNew)));
       chosen.add(samples.get(i).architecture());
     }
     return samples;
   }
 
-  private SampledArchitecture one(SearchStrategy strategy, long counter, Explorer.Context context) {
+  private SampledArchitecture one(
+      SearchStrategy strategy, long counter, SearchStrategy.Context context) {
     Predicate<Architecture> isNew = context.isNew();
     List<Architecture> tried = new ArrayList<>();
     for (int i = 0; i < PROPOSALS; i++) {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -48,7 +49,7 @@ class DistinctSearchTest {
   }
 
   static SearchStrategy open(StrategyName name) {
-    return SearchStrategy.open(
+    return Strategies.open(
         name,
         new PolicySettings(
             8,
@@ -102,9 +103,7 @@ class DistinctSearchTest {
         };
     TableSearch search =
         new TableSearch(
-            SPACE,
-            SearchStrategy.of(SPACE, new CounterRandom(1), stubborn),
-            DistinctSearchTest::sum);
+            SPACE, Strategies.of(SPACE, new CounterRandom(1), stubborn), DistinctSearchTest::sum);
     search.perStep = 4;
 
     assertThat(search.play().architectures()).hasSize(27).doesNotHaveDuplicates();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -61,7 +62,7 @@ final class DriftingSearch implements AutoCloseable {
   DriftingSearch(StrategyName name, Objectives objectives, long seed, int decisions) {
     this.objectives = objectives;
     this.strategy =
-        SearchStrategy.open(
+        Strategies.open(
             name,
             new PolicySettings(
                 100,

@@ -9,6 +9,7 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.SteeredStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -35,7 +36,7 @@ class BoundTurnsTest {
   @Test
   void proposals_and_final_candidates_take_the_bounds_in_turn() {
     CounterRandom random = new CounterRandom(1);
-    SearchStrategy stubborn = SearchStrategy.of(SPACE, random, new Stubborn());
+    SearchStrategy stubborn = Strategies.of(SPACE, random, new Stubborn());
     try (SearchStrategy strategy =
         new SteeredStrategy(
             stubborn,

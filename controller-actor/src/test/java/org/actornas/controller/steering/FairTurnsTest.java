@@ -14,6 +14,7 @@ import org.actornas.controller.strategy.Member;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.SteeredStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -45,7 +46,7 @@ class FairTurnsTest {
     CounterRandom random = new CounterRandom(1);
     try (SearchStrategy strategy =
         new SteeredStrategy(
-            SearchStrategy.of(SPACE, random, new Collapsed()),
+            Strategies.of(SPACE, random, new Collapsed()),
             SPACE,
             List.of(),
             random,

@@ -12,6 +12,7 @@ import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.SteeredStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -90,7 +91,7 @@ final class StagedNetworks {
     Objectives objectives =
         new Objectives(Objective.REWARD, Objectives.Span.STAGE, List.of(), List.of(bound));
     return new SteeredStrategy(
-        SearchStrategy.open(
+        Strategies.open(
             name, policy, space, objectives, true, random, SessionSettings.singleThreaded()),
         space,
         List.of(new SteeringBound(space, bound, terms)),

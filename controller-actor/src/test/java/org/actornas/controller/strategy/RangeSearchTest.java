@@ -76,7 +76,7 @@ class RangeSearchTest {
   }
 
   private SearchStrategy open(StrategyName name, Objectives objectives) {
-    return SearchStrategy.open(
+    return Strategies.open(
         name,
         new PolicySettings(
             8,

@@ -220,7 +220,7 @@ class SearchStrategyTest {
             0.03f,
             new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0.1f));
-    return SearchStrategy.open(
+    return Strategies.open(
         name,
         settings,
         space,

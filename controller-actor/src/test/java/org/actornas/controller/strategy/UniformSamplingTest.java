@@ -110,7 +110,7 @@ class UniformSamplingTest {
 
   private static SearchStrategy random(int nodes, long seed) {
     SearchSpace space = CellSpace.of(nodes);
-    return SearchStrategy.of(space, new CounterRandom(seed), new UniformSampling(space));
+    return Strategies.of(space, new CounterRandom(seed), new UniformSampling(space));
   }
 
   private static List<Architecture> architectures(int nodes, int count, long seed) {

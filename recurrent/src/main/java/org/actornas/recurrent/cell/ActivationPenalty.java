@@ -10,7 +10,7 @@ import org.tensorflow.types.TInt32;
  * The gradients of activation regularization and temporal activation regularization (Merity et al.,
  * "Revisiting Activation Regularization for Language RNNs").
  */
-record ActivationPenalty(Ops tf, Penalties penalties) {
+public record ActivationPenalty(Ops tf, Penalties penalties) {
 
   /**
    * Adds the gradient of activation regularization to {@code dOutputs}. The added term is {@code 2
@@ -19,7 +19,7 @@ record ActivationPenalty(Ops tf, Penalties penalties) {
    * @param dOutputs the gradient of the outputs, [T*B, H]
    * @param outputs the hidden states after dropout, o, [T*B, H]
    */
-  Operand<TFloat32> addToOutputs(Operand<TFloat32> dOutputs, Operand<TFloat32> outputs) {
+  public Operand<TFloat32> addToOutputs(Operand<TFloat32> dOutputs, Operand<TFloat32> outputs) {
     if (penalties.activation() == 0) {
       return dOutputs;
     }
@@ -36,7 +36,7 @@ record ActivationPenalty(Ops tf, Penalties penalties) {
    * @param dStates the gradient of h_1 to h_T, [T, B, H]
    * @param states the hidden states h_1 to h_T, [T, B, H]
    */
-  Operand<TFloat32> addToStates(Operand<TFloat32> dStates, Operand<TFloat32> states) {
+  public Operand<TFloat32> addToStates(Operand<TFloat32> dStates, Operand<TFloat32> states) {
     if (penalties.temporalActivation() == 0) {
       return dStates;
     }

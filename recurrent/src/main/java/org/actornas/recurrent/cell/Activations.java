@@ -6,11 +6,11 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** The activation functions and their derivatives, element by element. */
-final class Activations {
+public final class Activations {
   private Activations() {}
 
   /** Applies an activation function: {@code y = act(u)}. */
-  static Operand<TFloat32> apply(Ops tf, Activation activation, Operand<TFloat32> u) {
+  public static Operand<TFloat32> apply(Ops tf, Activation activation, Operand<TFloat32> u) {
     return switch (activation) {
       case TANH -> tf.math.tanh(u);
       case RELU -> tf.nn.relu(u);
@@ -23,7 +23,7 @@ final class Activations {
    * Backpropagates through an activation function: {@code du = dy act'(u)}. The input u is not
    * needed, because each derivative can be computed from the output y.
    */
-  static Operand<TFloat32> gradient(
+  public static Operand<TFloat32> gradient(
       Ops tf, Activation activation, Operand<TFloat32> y, Operand<TFloat32> dy) {
     return switch (activation) {
       case TANH -> tf.math.tanhGrad(y, dy);

@@ -19,7 +19,7 @@ import org.tensorflow.types.family.TFloating;
  * computes the gradients of the pre-activations z. After the loop, one matrix product per node
  * group computes the weight gradients for all steps. This is faster than one product per step.
  */
-final class BackwardPass {
+public final class BackwardPass {
   /**
    * If {@code 1/m + 1/n} is below this limit, oneDNN's sgemm repacks both operands of a product of
    * shape [m, n]. Their layout then hardly matters. The value is from oneDNN's function {@code
@@ -48,7 +48,7 @@ final class BackwardPass {
    * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
    * @param layer the gradients of any {@link ResidualLayer}, by name
    */
-  record Gradients(
+  public record Gradients(
       List<Operand<TFloat32>> matrices,
       Operand<TFloating> projection,
       List<StateFactor.Gradients> factors,
@@ -58,7 +58,7 @@ final class BackwardPass {
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
    *     penalties, [T, B, H]
    */
-  BackwardPass(ForwardPass forward, Operand<TFloat32> dStates) {
+  public BackwardPass(ForwardPass forward, Operand<TFloat32> dStates) {
     this.cell = forward.cell();
     this.forward = forward;
     this.loop = TimeLoop.backward(cell.scope(), forward.steps());
@@ -121,7 +121,7 @@ final class BackwardPass {
   }
 
   /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
-  Sequences<TFloat32> valueGradients() {
+  public Sequences<TFloat32> valueGradients() {
     return loop.collect(List.copyOf(dValues.values()));
   }
 
@@ -163,7 +163,7 @@ final class BackwardPass {
   }
 
   /** Returns whether a product whose result has this shape transposes an operand at no cost. */
-  static boolean transposesCheaply(int rows, int columns) {
+  public static boolean transposesCheaply(int rows, int columns) {
     return 1.0 / rows + 1.0 / columns < REPACKING_LIMIT;
   }
 }

@@ -32,7 +32,7 @@ public final class CellBlocks {
   }
 
   /** Returns the index of an edge in {@link WeightsShape#edges}. */
-  static int edgeId(int from, int to) {
+  public static int edgeId(int from, int to) {
     return to * (to - 1) / 2 + from;
   }
 }

@@ -33,11 +33,11 @@ public record CellWeights(
   /** The matrix P, [H, E], if the softmax reads {@code o P}. D is then the embedding. */
   public static final String PROJECTION = "projection";
 
-  Optional<Operand<TFloat32>> projection() {
+  public Optional<Operand<TFloat32>> projection() {
     return Optional.ofNullable(further.get(PROJECTION));
   }
 
-  Operand<TFloat32> part(String name) {
+  public Operand<TFloat32> part(String name) {
     return Objects.requireNonNull(further.get(name), name);
   }
 }

@@ -25,7 +25,7 @@ import org.tensorflow.types.family.TType;
  * formula ignores the fact that changing a parent can also change which nodes are averaged into the
  * cell's output.
  */
-final class ChoiceGradients {
+public final class ChoiceGradients {
   private final Recurrence cell;
   private final Ops tf;
   private final Operand<TFloating> previous; // h_{t-1} of all steps, [1, T*B, H]
@@ -33,7 +33,7 @@ final class ChoiceGradients {
   private final Operand<TFloat32> values; // the values of all nodes, [N, T*B, H]
   private final Operand<TFloat32> dValues; // their gradients, [N, T*B, H]
 
-  ChoiceGradients(Recurrence cell, ForwardPass forward, BackwardPass backward) {
+  public ChoiceGradients(Recurrence cell, ForwardPass forward, BackwardPass backward) {
     this.cell = cell;
     this.tf = cell.scope().tf();
     this.previous = stack(forward.parents(), 1);
@@ -57,7 +57,7 @@ final class ChoiceGradients {
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
    * @param edges the matrices of all edges, [N (N-1) / 2, H, C]
    */
-  Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloating> edges) {
+  public Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloating> edges) {
     int nodes = cell.wiring().nodes();
     int columns = cell.equations().parts() * cell.hidden();
     Operand<TFloat32> input = tf.reshape(projection, tf.constant(new int[] {1, -1, columns}));

@@ -34,10 +34,10 @@ import org.tensorflow.types.TInt32;
  */
 public final class Copying implements Mixture {
   /** The matrix W, [H, 1+F+E]. */
-  static final String WEIGHTS = "w_copy";
+  public static final String WEIGHTS = "w_copy";
 
   /** The bias b, [1+F+E]. */
-  static final String BIAS = "b_copy";
+  public static final String BIAS = "b_copy";
 
   /** The number of matches of an input, M. */
   public static final int MATCHES = 16;
@@ -49,7 +49,7 @@ public final class Copying implements Mixture {
   public static final int LAST = 3;
 
   /** The prior of s and a: long and near matches count most. */
-  static final List<Float> PRIOR =
+  public static final List<Float> PRIOR =
       List.of(4f, -1f, 2f, 2f, 1f, 0.5f, 0.25f, 0.25f, 0.25f, 0.25f, 0f, -1.5f, 0f);
 
   private static final int FEATURES = PRIOR.size() - 1;

@@ -18,15 +18,15 @@ import org.tensorflow.types.TFloat32;
  * @param state the mask for the previous hidden state, [B, H]
  * @param output the mask for the cell's output, [B, H]
  */
-record DropoutInput(
+public record DropoutInput(
     @Nullable Operand<TFloat32> words,
     @Nullable Operand<TFloat32> input,
     @Nullable Operand<TFloat32> state,
     @Nullable Operand<TFloat32> output) {
 
-  static final DropoutInput NONE = new DropoutInput(null, null, null, null);
+  public static final DropoutInput NONE = new DropoutInput(null, null, null, null);
 
-  static DropoutInput create(Ops tf, Dropouts rates, WeightsShape shape) {
+  public static DropoutInput create(Ops tf, Dropouts rates, WeightsShape shape) {
     return new DropoutInput(
         rates.embedding() == 0 ? null : placeholder(tf, 1),
         rates.input() == 0 ? null : placeholder(tf, shape.embedding()),
@@ -39,7 +39,7 @@ record DropoutInput(
   }
 
   /** Feeds one shard's part of the masks of a minibatch. All shards drop the same words. */
-  void feed(Feeds feeds, Shard shard, Minibatch minibatch, DropoutMasks masks) {
+  public void feed(Feeds feeds, Shard shard, Minibatch minibatch, DropoutMasks masks) {
     if (words != null) {
       feed(feeds, words, masks.wordsAt(shard.tokens(minibatch.inputs())));
     }
@@ -56,7 +56,7 @@ record DropoutInput(
   }
 
   /** {@code value * mask}, or the value itself if there is no mask. */
-  static Operand<TFloat32> apply(
+  public static Operand<TFloat32> apply(
       Ops tf, Operand<TFloat32> value, @Nullable Operand<TFloat32> mask) {
     return mask == null ? value : tf.math.mul(value, mask);
   }

@@ -17,13 +17,13 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
  * @param matrices one [H, C] mask for each node's weight matrix
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody writes to the arrays, and copies would cost time
-record DropoutMasks(
+public record DropoutMasks(
     float[] words, float[] input, float[] state, float[] output, List<float[]> matrices) {
 
   /**
    * Draws the masks for a step of training. The same {@code counter} always gives the same masks.
    */
-  static DropoutMasks draw(
+  public static DropoutMasks draw(
       CounterRandom random, long counter, Dropouts rates, WeightsShape shape, int batch) {
     RandomGenerator draws = random.at(Purpose.DROPOUT, counter);
     return new DropoutMasks(

@@ -16,30 +16,30 @@ import org.tensorflow.types.family.TFloating;
  * <p>TensorFlow's kernels sum in float32, but round the result to the type of the factors. None
  * returns the float32 sum itself.
  */
-final class Factors {
+public final class Factors {
   private Factors() {}
 
   /** Converts a tensor to a factor. */
   @SuppressWarnings("unchecked") // both types extend TFloating, and an operand is only read
-  static Operand<TFloating> of(Ops tf, Precision precision, Operand<TFloat32> tensor) {
+  public static Operand<TFloating> of(Ops tf, Precision precision, Operand<TFloat32> tensor) {
     Operand<? extends TFloating> factor =
         precision == Precision.FLOAT32 ? tensor : tf.dtypes.cast(tensor, TBfloat16.class);
     return (Operand<TFloating>) factor;
   }
 
   /** Converts a factor or a product to float32, which is exact. */
-  static Operand<TFloat32> widen(Ops tf, Operand<TFloating> factor) {
+  public static Operand<TFloat32> widen(Ops tf, Operand<TFloating> factor) {
     return isFloat32(factor)
         ? factor.asOutput().expect(TFloat32.class)
         : tf.dtypes.cast(factor, TFloat32.class);
   }
 
-  static boolean isFloat32(Operand<TFloating> factor) {
+  public static boolean isFloat32(Operand<TFloating> factor) {
     return factor.type().equals(TFloat32.class);
   }
 
   /** Multiplies two matrices with {@code MatMul}. */
-  static Operand<TFloat32> product(
+  public static Operand<TFloat32> product(
       Ops tf, Operand<TFloating> left, Operand<TFloating> right, MatMul.Options... options) {
     return widen(tf, tf.linalg.matMul(left, right, options));
   }
@@ -48,12 +48,13 @@ final class Factors {
    * Multiplies with {@code BatchMatMulV2}, which uses oneDNN's matmul primitive on a CPU. The Java
    * API has a class only for {@code BatchMatMulV3}, which does not.
    */
-  static Operand<TFloat32> batchProduct(Ops tf, Operand<TFloating> left, Operand<TFloating> right) {
+  public static Operand<TFloat32> batchProduct(
+      Ops tf, Operand<TFloating> left, Operand<TFloating> right) {
     return widen(tf, batchProduct(tf, left, right, false));
   }
 
   /** Multiplies tensors of any one type, and may transpose the right matrices. */
-  static <T extends TFloating> Operand<T> batchProduct(
+  public static <T extends TFloating> Operand<T> batchProduct(
       Ops tf, Operand<T> left, Operand<T> right, boolean transposed) {
     return tf.scope()
         .opBuilder("BatchMatMulV2", "BatchMatMul")

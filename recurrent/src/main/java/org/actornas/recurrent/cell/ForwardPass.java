@@ -14,7 +14,7 @@ import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TFloating;
 
 /** Computes the hidden states h_1 to h_T in a loop over the time steps. */
-final class ForwardPass implements Unrolling {
+public final class ForwardPass implements Unrolling {
   private final Recurrence cell;
   private final Operand<TInt32> steps;
   private final TimeLoop loop;
@@ -43,7 +43,7 @@ final class ForwardPass implements Unrolling {
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
    * @param previousState applies only where the state is multiplied by the recurrent matrix
    */
-  ForwardPass(
+  public ForwardPass(
       Recurrence cell, TextInput text, Operand<TFloat32> projection, PreviousState previousState) {
     this.cell = cell;
     this.steps = text.steps();
@@ -118,7 +118,7 @@ final class ForwardPass implements Unrolling {
   }
 
   /** Records the start of the highway of node 0, [T, H, B]. */
-  Sequences<TFloat32> highways() {
+  public Sequences<TFloat32> highways() {
     return loop.collect(List.of(highway));
   }
 
@@ -136,12 +136,12 @@ final class ForwardPass implements Unrolling {
    * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
    * h_{t-1} as {@link PreviousState} leaves it.
    */
-  Sequences<TFloating> parents() {
+  public Sequences<TFloating> parents() {
     return loop.collect(parents);
   }
 
   /** Records the values of nodes 0 to N-1, [T, H, B] each. */
-  Sequences<TFloat32> values() {
+  public Sequences<TFloat32> values() {
     return loop.collect(nodes.values().stream().map(NodeEquations.Value::value).toList());
   }
 

@@ -28,7 +28,7 @@ public final class GraphMasks {
   private final WeightsShape shape;
   private final List<Operand<TInt32>> seeds = new ArrayList<>();
 
-  GraphMasks(Ops tf, Dropouts rates, WeightsShape shape) {
+  public GraphMasks(Ops tf, Dropouts rates, WeightsShape shape) {
     this.tf = tf;
     this.rates = rates;
     this.shape = shape;
@@ -48,7 +48,7 @@ public final class GraphMasks {
     }
   }
 
-  WeightDropout ofWeights() {
+  public WeightDropout ofWeights() {
     return new WeightDropout(
         IntStream.range(0, rates.weights() == 0 ? 0 : shape.nodes())
             .mapToObj(node -> mask(rates.weights(), shape.hidden(), shape.cellColumns()))
@@ -58,7 +58,7 @@ public final class GraphMasks {
   /**
    * @param tokens the ids of the input tokens, [T*B]
    */
-  DropoutInput ofText(Operand<TInt32> tokens, int batch) {
+  public DropoutInput ofText(Operand<TInt32> tokens, int batch) {
     return new DropoutInput(
         rates.embedding() == 0
             ? null
@@ -77,7 +77,7 @@ public final class GraphMasks {
   }
 
   /** Feeds the seeds of a step. The same {@code counter} always gives the same masks. */
-  void feed(Feeds feeds, CounterRandom random, long counter) {
+  public void feed(Feeds feeds, CounterRandom random, long counter) {
     RandomGenerator draws = random.at(Purpose.DROPOUT, counter);
     seeds.forEach(seed -> feeds.vector(seed, new int[] {draws.nextInt(), draws.nextInt()}));
   }

@@ -41,12 +41,12 @@ public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards, Precisi
   }
 
   /** Converts a tensor outside the time loops to a factor of matrix products. */
-  Operand<TFloating> factor(Operand<TFloat32> tensor) {
+  public Operand<TFloating> factor(Operand<TFloat32> tensor) {
     return Factors.of(tf, precision, tensor);
   }
 
   /** The most shards for a model. Batch normalization needs all streams together. */
-  int shardsFor(WeightsShape shape) {
+  public int shardsFor(WeightsShape shape) {
     return shape.normalization() == Normalization.BATCH ? 1 : shards;
   }
 

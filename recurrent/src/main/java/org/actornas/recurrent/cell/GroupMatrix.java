@@ -15,14 +15,14 @@ import org.tensorflow.types.family.TFloating;
  * with oneDNN's matmul primitive. The primitive takes longer to start, but multiplies a large
  * matrix with a few columns faster. It is fast only if it need not transpose the large matrix.
  */
-final class GroupMatrix {
+public final class GroupMatrix {
   /** The smallest hidden size at which the matmul primitive is used. */
-  static final int LARGE = 512;
+  public static final int LARGE = 512;
 
   private final Operand<TFloating> value;
   private final @Nullable Operand<TFloating> transposed; // only for the matmul primitive
 
-  GroupMatrix(GraphScope scope, Operand<TFloating> value, int hidden) {
+  public GroupMatrix(GraphScope scope, Operand<TFloating> value, int hidden) {
     Ops tf = scope.tf();
     this.value = value;
     this.transposed =
@@ -30,19 +30,19 @@ final class GroupMatrix {
   }
 
   /** Returns W. */
-  Operand<TFloating> value() {
+  public Operand<TFloating> value() {
     return value;
   }
 
   /** Returns {@code W^T p}, [k C, B], for the group's input p, [H, B]. */
-  Operand<TFloat32> forward(TimeLoop loop, Operand<TFloating> p) {
+  public Operand<TFloat32> forward(TimeLoop loop, Operand<TFloating> p) {
     return transposed == null
         ? Factors.product(loop.tf(), loop.invariant(value), p, MatMul.transposeA(true))
         : Factors.batchProduct(loop.tf(), loop.invariant(transposed), p);
   }
 
   /** Returns {@code W dz}, [H, B], for the gradient dz of the pre-activations, [k C, B]. */
-  Operand<TFloat32> backward(TimeLoop loop, Operand<TFloating> dz) {
+  public Operand<TFloat32> backward(TimeLoop loop, Operand<TFloating> dz) {
     return transposed == null
         ? Factors.product(loop.tf(), loop.invariant(value), dz)
         : Factors.batchProduct(loop.tf(), loop.invariant(value), dz);

@@ -10,13 +10,13 @@ import org.tensorflow.types.TFloat32;
  *
  * @param maxNorm the maximum norm r, which must be positive; infinity for no limit
  */
-record HiddenNormClip(float maxNorm) implements StateScaling {
+public record HiddenNormClip(float maxNorm) implements StateScaling {
 
   /**
    * @param state the clipped state h, [H, B]
    * @param scale the scale factor s of each column, [1, B]
    */
-  record Clipped(Operand<TFloat32> state, Operand<TFloat32> scale) {}
+  public record Clipped(Operand<TFloat32> state, Operand<TFloat32> scale) {}
 
   /**
    * Scales down each column whose norm exceeds r. A column m becomes {@code h = s m}, where {@code

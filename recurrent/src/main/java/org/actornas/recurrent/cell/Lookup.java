@@ -23,15 +23,16 @@ import org.tensorflow.types.TInt32;
  * the score 0, or its {@linkplain Mixture#logMass mass} if it is a mixture itself. The embedding
  * gets no gradient as e, as in {@link Copying}.
  */
-final class Lookup implements Mixture {
+public final class Lookup implements Mixture {
   /** The matrix W, [H, F+E]. */
-  static final String WEIGHTS = "w_lookup";
+  public static final String WEIGHTS = "w_lookup";
 
   /** The bias b, [F+E]. */
-  static final String BIAS = "b_lookup";
+  public static final String BIAS = "b_lookup";
 
   /** The prior of a: the weight of the votes and the length of the match count most. */
-  static final List<Float> PRIOR = List.of(-2.5f, 0.8f, 0.3f, 0.7f, 0f, 0f, 0f, 0.3f, -0.3f, 0f);
+  public static final List<Float> PRIOR =
+      List.of(-2.5f, 0.8f, 0.3f, 0.7f, 0f, 0f, 0f, 0.3f, -0.3f, 0f);
 
   private final Ops tf;
   private final TextInput text;

@@ -21,7 +21,7 @@ import org.actornas.text.corpus.Minibatch;
  * <p>The search depends only on the text. It follows the occurrences of a token, so a long window
  * costs little. {@link CopySources#inGraph} finds the same matches for an exported model.
  */
-final class Matches {
+public final class Matches {
   /** The number of tokens by which contexts are compared. */
   static final int CONTEXT = 8;
 
@@ -35,17 +35,17 @@ final class Matches {
   final int[] recent;
 
   /** [B, T, M]. */
-  final int[] tokens;
+  public final int[] tokens;
 
   /**
    * The pattern of each match times {@link #OCTAVES}, plus the octave of its distance: [B, T, M].
    */
-  final int[] kinds;
+  public final int[] kinds;
 
   /**
    * @param window 0 to find nothing
    */
-  Matches(Minibatch minibatch, Shard shard, int window, int vocabulary) {
+  public Matches(Minibatch minibatch, Shard shard, int window, int vocabulary) {
     int steps = minibatch.steps();
     this.recent = new int[shard.streams() * (RECENT - 1 + steps)];
     this.tokens = new int[shard.streams() * steps * MATCHES];

@@ -11,7 +11,7 @@ import org.tensorflow.types.family.TType;
  * Joins and splits matrices along one axis. All operations share one constant for the axis, because
  * a loop runs each constant in each step.
  */
-final class MatrixAxis {
+public final class MatrixAxis {
   private final Ops tf;
   private final Operand<TInt32> axis;
 
@@ -21,21 +21,21 @@ final class MatrixAxis {
   }
 
   /** Returns the axis along which matrices lie above each other. */
-  static MatrixAxis rows(Ops tf) {
+  public static MatrixAxis rows(Ops tf) {
     return new MatrixAxis(tf, 0);
   }
 
   /** Returns the axis along which matrices lie side by side. */
-  static MatrixAxis columns(Ops tf) {
+  public static MatrixAxis columns(Ops tf) {
     return new MatrixAxis(tf, 1);
   }
 
-  <T extends TType> Operand<T> join(List<Operand<T>> matrices) {
+  public <T extends TType> Operand<T> join(List<Operand<T>> matrices) {
     return matrices.size() == 1 ? matrices.get(0) : tf.concat(matrices, axis);
   }
 
   /** Splits a matrix into parts of equal size. */
-  List<Operand<TFloat32>> split(Operand<TFloat32> matrix, int parts) {
+  public List<Operand<TFloat32>> split(Operand<TFloat32> matrix, int parts) {
     return parts == 1
         ? List.of(matrix)
         : List.copyOf(tf.split(axis, matrix, (long) parts).output());

@@ -27,9 +27,9 @@ import org.tensorflow.types.TFloat32;
  */
 public record MixedCell(int nodes, Placeholder<TFloat32> weights, Placeholder<TFloat32> shares) {
   /** The names of the gradients of w and of o. */
-  static final String WEIGHTS = "mixture";
+  public static final String WEIGHTS = "mixture";
 
-  static final String SHARES = "mixture-output";
+  public static final String SHARES = "mixture-output";
 
   public static MixedCell create(Ops tf, int nodes) {
     return new MixedCell(
@@ -93,7 +93,7 @@ public record MixedCell(int nodes, Placeholder<TFloat32> weights, Placeholder<TF
   }
 
   /** Adds to the gradient of w what it gets by way of o. */
-  void addThroughShares(
+  public void addThroughShares(
       double[] dWeights, double[] dShares, List<Double> mixture, RecurrentCell like) {
     if (like.output() != CellOutput.LEAVES) {
       return;

@@ -16,7 +16,7 @@ import org.tensorflow.types.TInt32;
  * Computes the hidden states of a {@link MixedCell}, and their gradients. It always computes in
  * float32. The loops stack the values of nodes as [k, H, B].
  */
-final class MixedPass implements Unrolling {
+public final class MixedPass implements Unrolling {
   private final Recurrence cell;
   private final Ops tf;
   private final MixedCell mixed;
@@ -37,7 +37,7 @@ final class MixedPass implements Unrolling {
    * @param byNode W_h, [H, C], and then for each later node j the matrices of its edges, [j, H, C]
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
    */
-  MixedPass(
+  public MixedPass(
       Recurrence cell,
       MixedCell mixed,
       List<Operand<TFloat32>> byNode,

@@ -6,7 +6,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /** A layer that mixes the model's own prediction with other probabilities of the next token. */
-interface Mixture {
+public interface Mixture {
   /** The score of a source that does not exist. */
   float NEVER = -1e4f;
 

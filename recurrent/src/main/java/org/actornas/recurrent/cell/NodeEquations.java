@@ -15,14 +15,14 @@ import org.tensorflow.types.TFloat32;
  * <p>A highway node splits z into two halves, u and c. Its value is {@code v = sigmoid(c) * act(u)
  * + (1 - sigmoid(c)) * p}. A plain node's value is {@code v = act(z)}.
  */
-record NodeEquations(NodeForm form) {
+public record NodeEquations(NodeForm form) {
 
   /**
    * A node's output and the values needed for backpropagation.
    *
    * @param value the node's value v, [H, B]
    */
-  record Value(Operand<TFloat32> value, Intermediates intermediates) {}
+  public record Value(Operand<TFloat32> value, Intermediates intermediates) {}
 
   /**
    * The values of a node that are needed for backpropagation, [H, B] each.
@@ -52,7 +52,7 @@ record NodeEquations(NodeForm form) {
    * @param gate the gate g = sigmoid(c)
    * @param change the amount that the node adds to its parent's value, {@code g (act(u) - p)}
    */
-  record Highway(Operand<TFloat32> gate, Operand<TFloat32> change) {}
+  public record Highway(Operand<TFloat32> gate, Operand<TFloat32> change) {}
 
   /**
    * The gradients with respect to a node's output and inputs, [H, B] each.
@@ -66,7 +66,7 @@ record NodeEquations(NodeForm form) {
       Operand<TFloat32> value, List<Operand<TFloat32>> z, List<Operand<TFloat32>> viaHighway) {}
 
   /** The number of parts of z: two for a highway node (u and c), one for a plain node. */
-  int parts() {
+  public int parts() {
     return form.columns(1);
   }
 
@@ -76,7 +76,7 @@ record NodeEquations(NodeForm form) {
    * @param z the {@linkplain #parts parts} of the pre-activation, [H, B] each
    * @param parent the parent's value p, [H, B]
    */
-  Value value(
+  public Value value(
       Ops tf,
       UnaryOperator<Operand<TFloat32>> activation,
       List<Operand<TFloat32>> z,

@@ -29,7 +29,7 @@ public final class Optimizer {
     Op of(Operand<TFloat32> rate, Operand<TFloat32> clip);
   }
 
-  Optimizer(Ops tf, float l2) {
+  public Optimizer(Ops tf, float l2) {
     this.tf = tf;
     this.l2 = l2;
   }
@@ -103,7 +103,7 @@ public final class Optimizer {
    * @param updates the operations that update the weights
    * @param gradients the gradient of each variable. A run may feed others in their place
    */
-  record Step(
+  public record Step(
       Operand<TFloat32> norm,
       Operand<TBool> applied,
       List<Op> updates,
@@ -116,7 +116,7 @@ public final class Optimizer {
    * @param maxNorm the maximum gradient norm r
    * @param learningRate the learning rate lr, a scalar
    */
-  Step step(float maxNorm, Operand<TFloat32> loss, Operand<TFloat32> learningRate) {
+  public Step step(float maxNorm, Operand<TFloat32> loss, Operand<TFloat32> learningRate) {
     Operand<TFloat32> norm = norm();
     Operand<TBool> finite = tf.math.logicalAnd(tf.math.isFinite(loss), tf.math.isFinite(norm));
     // If the norm is zero, the division gives infinity and the clipping factor is 1.

@@ -10,7 +10,7 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.family.TFloating;
 
 /** The tensors that a part reads in one graph, and the layer that it builds from them. */
-interface PartInput {
+public interface PartInput {
   /**
    * Computes the values for one shard of a minibatch, on any thread. Returns the action that feeds
    * them.

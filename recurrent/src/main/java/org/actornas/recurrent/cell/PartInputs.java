@@ -61,12 +61,13 @@ public final class PartInputs {
   }
 
   /** Builds the layers that the parts have at one place of the model. */
-  <T> List<T> layers(Function<PartInput, Optional<T>> atPlace) {
+  public <T> List<T> layers(Function<PartInput, Optional<T>> atPlace) {
     return inputs.values().stream().flatMap(input -> atPlace.apply(input).stream()).toList();
   }
 
   /** Builds the layers on the prediction, of which each mixes the result of the one before. */
-  List<Mixture> mixtures(Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+  public List<Mixture> mixtures(
+      Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
     Deque<Mixture> mixtures = new ArrayDeque<>();
     for (PartInput input : inputs.values()) {
       input

@@ -14,7 +14,7 @@ package org.actornas.recurrent.cell;
 public record Penalties(float l2, float activation, float temporalActivation) {
   public static final Penalties NONE = new Penalties(0, 0, 0);
 
-  Penalties times(float factor) {
+  public Penalties times(float factor) {
     return new Penalties(factor * l2, factor * activation, factor * temporalActivation);
   }
 }

@@ -12,9 +12,9 @@ import org.tensorflow.types.family.TFloating;
  *
  * @param mask the dropout mask, [H, B]
  */
-record PreviousState(@Nullable Operand<TFloat32> mask, List<StateFactor> factors) {
+public record PreviousState(@Nullable Operand<TFloat32> mask, List<StateFactor> factors) {
   /** Applies dropout and the factors to the state, or to its gradient, in the body of a loop. */
-  Operand<TFloat32> apply(TimeLoop loop, Operand<TFloat32> state) {
+  public Operand<TFloat32> apply(TimeLoop loop, Operand<TFloat32> state) {
     Operand<TFloat32> read = loop.masked(state, mask);
     for (StateFactor factor : factors) {
       read = factor.apply(loop, read);
@@ -29,7 +29,7 @@ record PreviousState(@Nullable Operand<TFloat32> mask, List<StateFactor> factors
    * @param read what the recurrent matrix has read, [T, H, B]
    * @param dRead its gradient, as a tensor of the backward loop's body
    */
-  List<StateFactor.Gradients> gradients(
+  public List<StateFactor.Gradients> gradients(
       Ops tf, Operand<TFloating> read, TimeLoop backward, Operand<TFloat32> dRead) {
     if (factors.isEmpty()) {
       return List.of();

@@ -20,7 +20,7 @@ import org.tensorflow.types.family.TType;
  * @param wiring the architecture of the cell
  * @param matrices the matrix of each {@linkplain Wiring#groups node group}
  */
-record Recurrence(
+public record Recurrence(
     GraphScope scope,
     int hidden,
     boolean hasMemory,
@@ -30,7 +30,7 @@ record Recurrence(
     List<GroupMatrix> matrices) {
 
   /** Converts a state [B, H] to the layout of the loops, [H, B], and back. */
-  Operand<TFloat32> transpose(Operand<TFloat32> state) {
+  public Operand<TFloat32> transpose(Operand<TFloat32> state) {
     return scope.tf().linalg.transpose(state, scope.tf().array(1, 0));
   }
 
@@ -38,12 +38,12 @@ record Recurrence(
    * Transposes the matrix of each time step. This converts [T, B, n] to the layout of the loops,
    * [T, n, B], and back.
    */
-  <T extends TType> Operand<T> transposeSteps(Operand<T> matrices) {
+  public <T extends TType> Operand<T> transposeSteps(Operand<T> matrices) {
     return scope.tf().linalg.transpose(matrices, scope.tf().array(0, 2, 1));
   }
 
   /** Converts the matrices of all time steps from [T, n, B] to one row per token, [T*B, n]. */
-  <T extends TType> Operand<T> tokenRows(Operand<T> matrices, int n) {
+  public <T extends TType> Operand<T> tokenRows(Operand<T> matrices, int n) {
     return TextInput.rows(scope.tf(), transposeSteps(matrices), n);
   }
 
@@ -51,7 +51,7 @@ record Recurrence(
    * Converts the matrices of all time steps from [T, n, B] to one column per token, [n, T*B]. This
    * is faster than {@link #tokenRows}, because the values of the B streams stay together.
    */
-  <T extends TType> Operand<T> tokenColumns(Operand<T> matrices, int n) {
+  public <T extends TType> Operand<T> tokenColumns(Operand<T> matrices, int n) {
     Ops tf = scope.tf();
     return tf.reshape(tf.linalg.transpose(matrices, tf.array(1, 0, 2)), tf.array(n, -1));
   }

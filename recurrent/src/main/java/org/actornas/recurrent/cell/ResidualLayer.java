@@ -46,7 +46,7 @@ public final class ResidualLayer implements Unrolling {
   /**
    * @param text has the state of this layer alone
    */
-  ResidualLayer(Recurrence cell, CellWeights weights, TextInput text, Unrolling lstm) {
+  public ResidualLayer(Recurrence cell, CellWeights weights, TextInput text, Unrolling lstm) {
     GraphScope scope = cell.scope();
     this.tf = scope.tf();
     this.cell = cell;
@@ -80,7 +80,7 @@ public final class ResidualLayer implements Unrolling {
   }
 
   /** Returns the matrices of nodes 0 to N-1. */
-  static List<Operand<TFloat32>> matrices(Ops tf, CellWeights weights, Wiring wiring) {
+  public static List<Operand<TFloat32>> matrices(Ops tf, CellWeights weights, Wiring wiring) {
     List<Operand<TFloat32>> matrices = new ArrayList<>(List.of(weights.part(RECURRENT)));
     IntStream.range(1, wiring.nodes())
         .forEach(

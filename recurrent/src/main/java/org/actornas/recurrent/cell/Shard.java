@@ -14,19 +14,19 @@ import java.util.stream.IntStream;
  * @param batch the number of streams in the whole minibatch, B
  * @param usesAllCores whether the host's work on this shard may take all cores, as it may for a GPU
  */
-record Shard(int from, int to, int batch, boolean usesAllCores) {
+public record Shard(int from, int to, int batch, boolean usesAllCores) {
   private static final int STREAMS_OF_PIECE = 16;
 
-  Shard(int from, int to, int batch) {
+  public Shard(int from, int to, int batch) {
     this(from, to, batch, false);
   }
 
-  Shard onAllCores() {
+  public Shard onAllCores() {
     return new Shard(from, to, batch, true);
   }
 
   /** Passes ranges of this shard's rows, which begin at 0, to an action. They may run at once. */
-  void inPieces(Consumer<IntStream> action) {
+  public void inPieces(Consumer<IntStream> action) {
     if (usesAllCores) {
       divide(streams(), 1 + (streams() - 1) / STREAMS_OF_PIECE).parallelStream()
           .forEach(piece -> action.accept(IntStream.range(piece.from, piece.to)));
@@ -39,7 +39,7 @@ record Shard(int from, int to, int batch, boolean usesAllCores) {
    * Divides streams evenly into {@code count} shards. If there are fewer streams, each stream is a
    * shard.
    */
-  static List<Shard> divide(int batch, int count) {
+  public static List<Shard> divide(int batch, int count) {
     int shards = Math.min(batch, count);
     return IntStream.range(0, shards)
         .mapToObj(i -> new Shard(i * batch / shards, (i + 1) * batch / shards, batch))
@@ -47,17 +47,17 @@ record Shard(int from, int to, int batch, boolean usesAllCores) {
   }
 
   /** Returns the number of this shard's streams. */
-  int streams() {
+  public int streams() {
     return to - from;
   }
 
   /** Returns the fraction of all streams that this shard has. */
-  float fraction() {
+  public float fraction() {
     return (float) streams() / batch;
   }
 
   /** Returns this shard's rows of a row-major matrix that has one row per stream. */
-  float[] rows(float[] matrix) {
+  public float[] rows(float[] matrix) {
     if (streams() == batch) {
       return matrix;
     }
@@ -66,7 +66,7 @@ record Shard(int from, int to, int batch, boolean usesAllCores) {
   }
 
   /** Returns this shard's columns of a time-major [T, B] array. */
-  int[] tokens(int[] timeMajor) {
+  public int[] tokens(int[] timeMajor) {
     if (streams() == batch) {
       return timeMajor;
     }

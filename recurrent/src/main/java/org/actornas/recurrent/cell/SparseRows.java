@@ -13,8 +13,8 @@ import org.tensorflow.types.TInt32;
  *     several times, its rows are added
  * @param values the rows that are not zero, [n, columns]
  */
-record SparseRows(Operand<TInt32> indices, Operand<TFloat32> values) {
-  SparseRows plus(Ops tf, SparseRows other) {
+public record SparseRows(Operand<TInt32> indices, Operand<TFloat32> values) {
+  public SparseRows plus(Ops tf, SparseRows other) {
     Operand<TInt32> axis = tf.constant(0);
     return new SparseRows(
         tf.concat(List.of(indices, other.indices), axis),
@@ -22,12 +22,12 @@ record SparseRows(Operand<TInt32> indices, Operand<TFloat32> values) {
   }
 
   /** Returns the sum of this matrix and a dense one. TensorFlow copies the whole dense matrix. */
-  Operand<TFloat32> addTo(Ops tf, Operand<TFloat32> matrix) {
+  public Operand<TFloat32> addTo(Ops tf, Operand<TFloat32> matrix) {
     return tf.tensorScatterNdAdd(matrix, tf.expandDims(indices, tf.constant(1)), values);
   }
 
   /** Returns a dense matrix minus this one. TensorFlow copies the whole dense matrix. */
-  Operand<TFloat32> subtractFrom(Ops tf, Operand<TFloat32> matrix) {
+  public Operand<TFloat32> subtractFrom(Ops tf, Operand<TFloat32> matrix) {
     return tf.tensorScatterNdSub(matrix, tf.expandDims(indices, tf.constant(1)), values);
   }
 }

@@ -7,7 +7,7 @@ import org.tensorflow.types.TFloat32;
 /**
  * A layer that multiplies each value of h_{t-1} by a factor, before the recurrent matrix reads it.
  */
-interface StateFactor {
+public interface StateFactor {
   /**
    * The gradients of a factor.
    *

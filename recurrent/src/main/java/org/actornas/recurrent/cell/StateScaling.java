@@ -5,7 +5,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** Keeps the hidden state within bounds. */
-sealed interface StateScaling permits HiddenNormClip, StateNormalization {
+public sealed interface StateScaling permits HiddenNormClip, StateNormalization {
 
   static StateScaling of(Normalization normalization, float maxNorm) {
     return switch (normalization) {

@@ -13,7 +13,7 @@ import org.actornas.text.corpus.TextIndex;
  *
  * <p>{@link ExportedSuccessors} finds the same tokens for an exported model.
  */
-final class Successors {
+public final class Successors {
   /** The number of features of an offered token, F. */
   static final int FEATURES = 10;
 
@@ -30,17 +30,17 @@ final class Successors {
   }
 
   /** [T*B, K]. They are ids plus 1, and 0 stands for no token. */
-  final int[] tokens;
+  public final int[] tokens;
 
   /** [T*B, K, F]. */
-  final float[] features;
+  public final float[] features;
 
   private final int offered;
 
   /**
    * @param matches 0 to find nothing
    */
-  Successors(Minibatch minibatch, Shard shard, int matches, int vocabulary) {
+  public Successors(Minibatch minibatch, Shard shard, int matches, int vocabulary) {
     this.offered = offered(matches);
     this.tokens = new int[minibatch.steps() * shard.streams() * offered];
     this.features = new float[tokens.length * FEATURES];

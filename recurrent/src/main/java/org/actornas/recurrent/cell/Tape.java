@@ -24,7 +24,7 @@ import org.tensorflow.types.family.TType;
  * <p>The Java API has no class for the tuples' type, {@code DT_VARIANT}. Operations that name this
  * type are therefore built by hand.
  */
-final class Tape {
+public final class Tape {
   private final List<Output<TFloat32>> recorded;
   private final Operation replayed; // has one output for each recorded tensor
 
@@ -32,7 +32,7 @@ final class Tape {
    * @param tf the builder for operations outside the loops
    * @param tensors tensors of the forward loop's body
    */
-  Tape(Ops tf, TimeLoop forward, TimeLoop backward, List<Operand<TFloat32>> tensors) {
+  public Tape(Ops tf, TimeLoop forward, TimeLoop backward, List<Operand<TFloat32>> tensors) {
     this.recorded = tensors.stream().map(Operand::asOutput).toList();
     Operand<TInt32> any = tf.constant(-1); // any shape, and any number of elements
     Operation empty = listOperation(tf, "EmptyTensorList", any, any);
@@ -66,7 +66,7 @@ final class Tape {
   }
 
   /** Returns the value of a recorded tensor in the backward loop's current time step. */
-  Operand<TFloat32> replay(Operand<TFloat32> tensor) {
+  public Operand<TFloat32> replay(Operand<TFloat32> tensor) {
     int index = recorded.indexOf(tensor.asOutput());
     if (index < 0) {
       throw new IllegalArgumentException(

@@ -30,7 +30,7 @@ public record TextInput(
     PartInputs parts) {
 
   /** Creates placeholders for a model. */
-  static TextInput create(Ops tf, WeightsShape shape) {
+  public static TextInput create(Ops tf, WeightsShape shape) {
     return new TextInput(
         shape,
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar())),
@@ -46,7 +46,7 @@ public record TextInput(
    *
    * @throws IllegalArgumentException if the minibatch is empty, or the state has the wrong size
    */
-  static void check(Minibatch minibatch, float[] state, int hidden) {
+  public static void check(Minibatch minibatch, float[] state, int hidden) {
     if (minibatch.steps() < 1 || minibatch.batch() < 1) {
       throw new IllegalArgumentException("the minibatch is empty");
     }
@@ -63,13 +63,13 @@ public record TextInput(
    * @param state the hidden state before the whole minibatch, [B, H] row-major
    * @param used the parts of the graph that are turned on
    */
-  void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state, Parts used) {
+  public void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state, Parts used) {
     prepare(shard, minibatch, used).accept(feeds);
     feedState(feeds, shard, state);
   }
 
   /** Computes all that depends on the text alone. Returns the action that feeds it. */
-  Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, Parts used) {
+  public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, Parts used) {
     return parts
         .prepare(shard, minibatch, used, shape.vocabulary())
         .andThen(
@@ -80,22 +80,22 @@ public record TextInput(
                     .vector(targets, shard.tokens(minibatch.targets())));
   }
 
-  void feedState(Feeds feeds, Shard shard, float[] state) {
+  public void feedState(Feeds feeds, Shard shard, float[] state) {
     feeds.array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
   }
 
   /** Reshapes [T*B, columns] to [T, B, columns]. */
-  Operand<TFloat32> byStep(Ops tf, Operand<TFloat32> rows, int columns) {
+  public Operand<TFloat32> byStep(Ops tf, Operand<TFloat32> rows, int columns) {
     return tf.reshape(rows, tf.stack(List.of(steps, tf.constant(-1), tf.constant(columns))));
   }
 
   /** Reshapes [T, B, columns] to [T*B, columns]. */
-  static <T extends TType> Operand<T> rows(Ops tf, Operand<T> matrices, int columns) {
+  public static <T extends TType> Operand<T> rows(Ops tf, Operand<T> matrices, int columns) {
     return tf.reshape(matrices, tf.constant(new int[] {-1, columns}));
   }
 
   /** Converts [T*B, columns] to [B, T, columns]. */
-  Operand<TFloat32> byStream(Ops tf, Operand<TFloat32> rows, int columns) {
+  public Operand<TFloat32> byStream(Ops tf, Operand<TFloat32> rows, int columns) {
     return tf.linalg.transpose(byStep(tf, rows, columns), tf.array(1, 0, 2));
   }
 
@@ -103,7 +103,7 @@ public record TextInput(
    * Returns the input of one layer, whose state is a range of the columns. A size of -1 takes the
    * rest.
    */
-  TextInput ofLayer(Ops tf, int from, int size) {
+  public TextInput ofLayer(Ops tf, int from, int size) {
     return new TextInput(
         shape,
         steps,

@@ -27,7 +27,7 @@ import org.tensorflow.types.family.TType;
  * through {@link #invariant}, {@link #current} and {@link #variable}. They leave it only through
  * {@link #collect} and {@link LoopVariable#update}.
  */
-final class TimeLoop {
+public final class TimeLoop {
   /** Each time step needs the result of the one before, so overlapping them gains nothing. */
   private static final Enter.Options ONE_AT_A_TIME = Enter.parallelIterations(1L);
 
@@ -46,17 +46,17 @@ final class TimeLoop {
   /**
    * Returns T = 1 as a constant. With it, a loop is only its body, which saves the control flow.
    */
-  static Operand<TInt32> singleStep(Ops tf) {
+  public static Operand<TInt32> singleStep(Ops tf) {
     return tf.withName(SINGLE_STEP).constant(1);
   }
 
   /** Creates a loop from time step 0 to T-1. The scalar {@code steps} is T. */
-  static TimeLoop forward(GraphScope scope, Operand<TInt32> steps) {
+  public static TimeLoop forward(GraphScope scope, Operand<TInt32> steps) {
     return new TimeLoop(scope.named("forward"), steps, false);
   }
 
   /** Creates a loop from time step T-1 down to 0. The scalar {@code steps} is T. */
-  static TimeLoop backward(GraphScope scope, Operand<TInt32> steps) {
+  public static TimeLoop backward(GraphScope scope, Operand<TInt32> steps) {
     return new TimeLoop(scope.named("backward"), steps, true);
   }
 
@@ -89,13 +89,13 @@ final class TimeLoop {
   }
 
   /** Returns the builder that adds operations to the body. */
-  Ops tf() {
+  public Ops tf() {
     return body;
   }
 
   /** Makes a tensor from outside the loop available in each iteration. */
   @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
-  <T extends TType> Operand<T> invariant(Operand<T> tensor) {
+  public <T extends TType> Operand<T> invariant(Operand<T> tensor) {
     if (isSingle) {
       return tensor;
     }
@@ -106,7 +106,7 @@ final class TimeLoop {
   }
 
   /** Returns the current time step's slice of a tensor from outside the loop, [T, ...]. */
-  Operand<TFloat32> current(Operand<TFloat32> sequence) {
+  public Operand<TFloat32> current(Operand<TFloat32> sequence) {
     // A list reads its index on the host. Gather would upload it to a GPU in each iteration.
     TensorList slices = TensorList.of(scope.tf(), sequence);
     return new TensorList(invariant(slices.handle()), invariant(slices.elementShape()))
@@ -119,12 +119,12 @@ final class TimeLoop {
   }
 
   /** Converts a tensor of the body to a factor of matrix products. */
-  Operand<TFloating> factor(Operand<TFloat32> tensor) {
+  public Operand<TFloating> factor(Operand<TFloat32> tensor) {
     return Factors.of(body, scope.precision(), tensor);
   }
 
   /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */
-  <T extends TType> LoopVariable<T> variable(Operand<T> initial) {
+  public <T extends TType> LoopVariable<T> variable(Operand<T> initial) {
     return isSingle ? new LoopVariable<>(initial, next -> next) : looping(enter(initial));
   }
 
@@ -144,7 +144,7 @@ final class TimeLoop {
   }
 
   /** Records the values that matrices of the body have in all time steps. */
-  <T extends TType> Sequences<T> collect(List<Operand<T>> matrices) {
+  public <T extends TType> Sequences<T> collect(List<Operand<T>> matrices) {
     Class<T> type = matrices.get(0).type();
     Ops tf = scope.tf();
     // All matrices share one list, because each loop variable adds operations to each iteration.
@@ -165,12 +165,12 @@ final class TimeLoop {
    *
    * @param starts the index in the list of each time step's first matrix, [T]
    */
-  record Sequences<T extends TType>(TensorList list, Class<T> type, Operand<TInt32> starts) {
+  public record Sequences<T extends TType>(TensorList list, Class<T> type, Operand<TInt32> starts) {
     /**
      * Copies the values of one matrix into a tensor, [T, rows, columns]. Time step 0 comes first,
      * even if the loop runs backward.
      */
-    Operand<T> get(Ops tf, int matrix) {
+    public Operand<T> get(Ops tf, int matrix) {
       return list.gather(tf, tf.math.add(starts, tf.constant(matrix)), type);
     }
   }
@@ -180,9 +180,9 @@ final class TimeLoop {
    *
    * @param value that at the start of an iteration
    */
-  record LoopVariable<T extends TType>(Operand<T> value, UnaryOperator<Operand<T>> passing) {
+  public record LoopVariable<T extends TType>(Operand<T> value, UnaryOperator<Operand<T>> passing) {
     /** Sets the value for the next iteration, and returns the value after the loop. */
-    Operand<T> update(Operand<T> next) {
+    public Operand<T> update(Operand<T> next) {
       return passing.apply(next);
     }
   }

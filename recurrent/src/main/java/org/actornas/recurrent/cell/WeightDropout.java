@@ -15,8 +15,8 @@ import org.tensorflow.types.TFloat32;
  *
  * @param masks one [H, C] mask for each node's matrix; empty if the dropout rate is zero
  */
-record WeightDropout(List<Operand<TFloat32>> masks) {
-  static WeightDropout create(Ops tf, Dropouts rates, WeightsShape shape) {
+public record WeightDropout(List<Operand<TFloat32>> masks) {
+  public static WeightDropout create(Ops tf, Dropouts rates, WeightsShape shape) {
     Shape size = Shape.of(shape.hidden(), shape.cellColumns());
     return new WeightDropout(
         IntStream.range(0, rates.weights() == 0 ? 0 : shape.nodes())
@@ -25,14 +25,14 @@ record WeightDropout(List<Operand<TFloat32>> masks) {
             .toList());
   }
 
-  void feed(Feeds feeds, DropoutMasks drawn) {
+  public void feed(Feeds feeds, DropoutMasks drawn) {
     for (int node = 0; node < masks.size(); node++) {
       feeds.array(masks.get(node), masks.get(node).shape(), drawn.matrices().get(node));
     }
   }
 
   /** Applies the masks to weights, or to their gradients. */
-  CellWeights apply(Ops tf, CellWeights weights) {
+  public CellWeights apply(Ops tf, CellWeights weights) {
     List<Operand<TFloat32>> kept = new ArrayList<>(weights.matrices());
     for (int node = 0; node < masks.size(); node++) {
       kept.set(node, tf.math.mul(kept.get(node), masks.get(node)));

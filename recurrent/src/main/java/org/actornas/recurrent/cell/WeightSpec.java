@@ -31,7 +31,7 @@ public record WeightSpec(
     return new WeightSpec(name, List.of(size), Role.BIAS, 1, true);
   }
 
-  WeightSpec fromZero() {
+  public WeightSpec fromZero() {
     return new WeightSpec(name, size, role, gain, true);
   }
 

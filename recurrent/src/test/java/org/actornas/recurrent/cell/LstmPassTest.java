@@ -15,7 +15,7 @@ import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
 import org.junit.jupiter.api.Test;
 
-class LstmPassTest {
+public class LstmPassTest {
 
   private static final int H = Drawn.HIDDEN;
   private static final CellShape SHAPE =
@@ -72,12 +72,12 @@ class LstmPassTest {
     requireFiniteDifferences(SHAPE, 0.02f, 1e-4);
   }
 
-  static void requireFiniteDifferences(CellShape shape, float step, double tolerance) {
+  public static void requireFiniteDifferences(CellShape shape, float step, double tolerance) {
     requireFiniteDifferences(
         shape, shape.initialWeights(Drawn.RANDOM, 0.9f), TEXT, any -> true, step, tolerance);
   }
 
-  static void requireFiniteDifferences(
+  public static void requireFiniteDifferences(
       CellShape shape,
       WeightSet weights,
       Minibatch text,

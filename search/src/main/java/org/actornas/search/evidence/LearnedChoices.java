@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -29,7 +30,7 @@ final class LearnedChoices {
     }
     SearchSpace space = plan.problem().space();
     try (SearchStrategy strategy =
-        SearchStrategy.open(
+        Strategies.open(
             plan.strategy(),
             plan.policy(),
             space,

@@ -19,6 +19,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
 import org.actornas.controller.strategy.ProposalFailedException;
+import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.programs.command.ProgramMissingException;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.process.ProgramVariables;
@@ -80,7 +81,7 @@ final class PythonStrategy implements Explorer {
 
   @Override
   public Optional<Architecture> propose(
-      List<Member> population, Context context, RandomGenerator random) {
+      List<Member> population, SearchStrategy.Context context, RandomGenerator random) {
     return Optional.of(proposal(population, context.running(), random));
   }
 

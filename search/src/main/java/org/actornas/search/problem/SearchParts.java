@@ -20,6 +20,7 @@ import org.actornas.controller.steering.SteeringBound;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.SteeredStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SimpleDesigns;
 import org.actornas.controller.task.StartingPoint;
@@ -343,11 +344,11 @@ public final class SearchParts {
                     config.run().strategy() == StrategyName.JAVA
                         ? Optional.of(OwnStrategy.of(config))
                         : Optional.empty())
-            .map(explorer -> SearchStrategy.of(problem.space(), random(), explorer))
+            .map(explorer -> Strategies.of(problem.space(), random(), explorer))
             .or(this::pythonStrategy)
             .orElseGet(
                 () ->
-                    SearchStrategy.open(
+                    Strategies.open(
                         config.run().strategy(),
                         config.policy(),
                         problem.space(),
@@ -384,7 +385,7 @@ public final class SearchParts {
   private Optional<SearchStrategy> pythonStrategy() {
     return config.run().strategy() == StrategyName.PYTHON
         ? Optional.of(
-            SearchStrategy.of(
+            Strategies.of(
                 problem.space(),
                 objectivesOfStrategy(),
                 random(),

@@ -12,6 +12,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -276,7 +277,7 @@ public final class WarmStart {
         results.results());
 
     try (SearchStrategy strategy =
-        SearchStrategy.open(
+        Strategies.open(
             config.run().strategy(),
             config.policy(),
             config.space(),

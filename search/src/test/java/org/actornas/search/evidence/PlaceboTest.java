@@ -30,6 +30,7 @@ import org.actornas.controller.strategy.Member;
 import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -176,7 +177,7 @@ class PlaceboTest {
   }
 
   private SearchStrategy open(StrategyName name) {
-    return SearchStrategy.open(
+    return Strategies.open(
         name,
         policy,
         SPACE,
@@ -195,7 +196,7 @@ class PlaceboTest {
   }
 
   private SearchStrategy own(BiFunction<List<Member>, RandomGenerator, Architecture> proposals) {
-    return SearchStrategy.of(SPACE, new CounterRandom(chance.nextLong()), new Own(proposals));
+    return Strategies.of(SPACE, new CounterRandom(chance.nextLong()), new Own(proposals));
   }
 
   private RunEvidence run(Placebo placebo, int seed) {
