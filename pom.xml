@@ -23,6 +23,7 @@
     <module>analysis</module>
     <module>run-folder</module>
     <module>tensorflow</module>
+    <module>strategies</module>
     <module>buffer-actor</module>
     <module>weights-actor</module>
     <module>worker-actor</module>
@@ -141,6 +142,11 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>strategies</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

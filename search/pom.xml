@@ -132,6 +132,13 @@
       <dependencies>
         <dependency>
           <groupId>org.actornas</groupId>
+          <artifactId>strategies</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.actornas</groupId>
           <artifactId>controller-actor</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

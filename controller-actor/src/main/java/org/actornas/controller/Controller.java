@@ -21,12 +21,8 @@ import org.actornas.controller.core.ControllerCore;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.core.ModelNames;
 import org.actornas.controller.core.SearchLog;
-import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.controller.strategy.Learned;
-import org.actornas.controller.strategy.ProposalFailedException;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.ControllerProtocol.ContinueSearch;
@@ -42,11 +38,15 @@ import org.actornas.protocol.ControllerProtocol.WorkFailed;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.calls.NativeCalls;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.runs.results.Effort;
-import org.actornas.tensorflow.NativeCalls;
+import org.actornas.strategies.proposal.Learned;
+import org.actornas.strategies.proposal.ProposalFailedException;
+import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.strategies.proposal.SearchStrategy;
 
 /**
  * Leads a search: passes messages to {@link ControllerCore} and carries out the actions that it

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Trial;
@@ -13,6 +12,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.RunProgress;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.TrainingPoint;
+import org.actornas.strategies.proposal.PolicySnapshot;
 
 /** The messages from the controller to the actor that writes the files of its run. */
 public sealed interface RecorderProtocol {

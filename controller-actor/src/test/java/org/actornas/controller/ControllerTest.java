@@ -29,6 +29,7 @@ import org.actornas.protocol.ControllerProtocol.WorkDone;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.calls.NativeCalls;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -41,7 +42,6 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Metric;
-import org.actornas.tensorflow.NativeCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.strategy.Learned;
-import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.results.PolicyUpdate;
+import org.actornas.strategies.proposal.Learned;
+import org.actornas.strategies.proposal.PolicySnapshot;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.strategies.proposal.SearchStrategy;
 
 /**
  * A strategy that proposes the numbered {@link Cells} in order and records its updates. A test can

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.actornas.controller.strategy.Explorer;
-import org.actornas.controller.strategy.Member;
-import org.actornas.controller.strategy.ProposalFailedException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.JsonLiteral;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.search.problem.OwnStrategy;
+import org.actornas.strategies.Explorer;
+import org.actornas.strategies.Member;
+import org.actornas.strategies.proposal.ProposalFailedException;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the user's strategy choose the architectures of a search. */

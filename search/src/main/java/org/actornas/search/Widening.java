@@ -15,8 +15,6 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -36,6 +34,8 @@ import org.actornas.search.text.Printable;
 import org.actornas.search.warmstart.EarlierResults;
 import org.actornas.search.warmstart.Lessons;
 import org.actornas.search.warmstart.WiderSpace;
+import org.actornas.strategies.proposal.PolicySnapshot;
+import org.actornas.strategies.proposal.SearchStrategy;
 import org.slf4j.LoggerFactory;
 
 /**

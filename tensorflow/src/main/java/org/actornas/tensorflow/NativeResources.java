@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.actornas.protocol.calls.NativeCalls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,9 +3,9 @@ package org.actornas.web;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.SampledDecisions;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.strategies.policy.SampledDecisions;
 
 /**
  * Shows how the controller's decisions change during a search.

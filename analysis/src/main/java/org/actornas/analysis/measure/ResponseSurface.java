@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.actornas.analysis.gaussian.GaussianProcess;
+import org.actornas.analysis.gaussian.Kernel;
+import org.actornas.analysis.gaussian.KernelFit;
+import org.actornas.analysis.gaussian.Points;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.gaussian.GaussianProcess;
-import org.actornas.protocol.gaussian.Kernel;
-import org.actornas.protocol.gaussian.KernelFit;
-import org.actornas.protocol.gaussian.Points;
 import org.hipparchus.stat.StatUtils;
 
 /**

@@ -7,11 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.controller.schedule.SuccessiveHalving;
-import org.actornas.controller.strategy.Replacement;
-import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.Strategies;
-import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.random.CounterRandom;
@@ -21,6 +16,11 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Rungs;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.strategies.Strategies;
+import org.actornas.strategies.proposal.Replacement;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SearchStrategy;
+import org.actornas.strategies.proposal.UntriedProposals;
 import org.actornas.tensorflow.SessionSettings;
 
 /** Asks one of our strategies as the controller does, but without actors and their timing. */

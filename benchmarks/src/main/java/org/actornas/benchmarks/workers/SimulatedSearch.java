@@ -10,13 +10,13 @@ import org.actornas.benchmarks.harness.TemporaryFolder;
 import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.schedule.SearchEnd;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.results.Effort;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.strategies.proposal.SearchStrategy;
 
 /**
  * A whole search that has run on a simulated cluster.

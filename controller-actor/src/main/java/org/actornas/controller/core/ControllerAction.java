@@ -2,12 +2,8 @@ package org.actornas.controller.core;
 
 import java.time.Duration;
 import java.util.List;
-import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.controller.strategy.Guidance;
-import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.task.Next;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -16,6 +12,10 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.TrainingPoint;
+import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.strategies.proposal.SearchStrategy;
 
 /**
  * An instruction from {@link ControllerCore} to the actor that owns it.

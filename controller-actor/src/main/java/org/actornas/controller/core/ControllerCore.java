@@ -8,14 +8,12 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Leases;
-import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.Scaling;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchProgress;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.schedule.SearchSnapshot;
-import org.actornas.controller.strategy.Learned;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -42,6 +40,8 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.TrainingPoint;
+import org.actornas.strategies.proposal.Learned;
+import org.actornas.strategies.proposal.SampledArchitecture;
 
 /**
  * The decision logic of the controller. The caller reports each event, and then carries out the

@@ -3,11 +3,11 @@ package org.actornas.controller.core;
 import java.time.Duration;
 import java.util.Optional;
 import org.actornas.controller.lease.LeaseDesk;
-import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.Subject;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.strategies.proposal.Distinct;
 
 /**
  * The settings of a controller.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Finalist;
-import org.actornas.controller.task.SimpleDesigns;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
@@ -14,6 +13,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variant;
+import org.actornas.strategies.proposal.SimpleDesigns;
 
 /**
  * Says which models train in each round of {@link Finals} with {@link SimpleDesigns}.

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.FinalsRules;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
@@ -18,6 +17,7 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says.

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.task.Finalist;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * The end of a {@link FinalStage} that has a winner.

@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.Baseline;
-import org.actornas.controller.strategy.Results;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.StaleStep;
 import org.actornas.controller.task.Task;
@@ -26,6 +24,9 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.strategies.proposal.Baseline;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.RewardRanks;
 
 /**
  * The controller steps that have been sampled and still await their policy update. Rewards arrive

@@ -1,12 +1,12 @@
 package org.actornas.controller.schedule;
 
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Next;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.plan.Budget;
+import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * Tries architectures on weights that were trained before the search, as {@code shrink} does. The

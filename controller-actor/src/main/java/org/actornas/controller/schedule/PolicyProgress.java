@@ -2,12 +2,12 @@ package org.actornas.controller.schedule;
 
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.StaleStep;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.strategies.proposal.Baseline;
 
 /**
  * The progress of the policy: its version, the baseline, the updates so far and the steps that wait

@@ -3,7 +3,6 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -18,6 +17,9 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Effort;
+import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Coverage;
+import org.actornas.strategies.proposal.Distinct;
 
 /**
  * The loop of the tuner, in which a program evaluates each architecture by itself. A trial can take

@@ -3,7 +3,6 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -17,6 +16,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
+import org.actornas.strategies.Guidance;
 
 /**
  * The stage in which the strategy searches: it proposes architectures in controller steps, and

@@ -26,6 +26,7 @@ import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
+import org.actornas.strategies.proposal.Distinct;
 
 /**
  * The state of the epochs: the epoch and its phase, the counters, the shared training, the

@@ -23,6 +23,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
+import org.actornas.strategies.proposal.Distinct;
 
 /**
  * A search as a whole: its stages, its result and its checkpoint. A {@link StageSequence} runs the

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -15,6 +14,7 @@ import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.results.Effort;
+import org.actornas.strategies.Guidance;
 
 /**
  * The loop of the paper (Adam and Lorraine, 2019). Each epoch trains the shared weights and then

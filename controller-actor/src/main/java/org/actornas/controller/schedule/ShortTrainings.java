@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.strategy.Guidance;
 import org.actornas.controller.task.Next;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
@@ -16,6 +14,10 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Coverage;
+import org.actornas.strategies.proposal.Distinct;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * Tries each architecture by training a model of its own for a short time. No architecture is tried

@@ -11,7 +11,6 @@ import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
@@ -19,6 +18,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.results.Effort;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * What the three ways to search a supernet share. The epochs get a part of the budget, and end with

@@ -4,6 +4,8 @@ import java.util.Optional;
 import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.TaskSizes;
+import org.actornas.strategies.proposal.SimpleDesigns;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * How the final stage is held.

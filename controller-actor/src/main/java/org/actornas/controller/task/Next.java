@@ -1,9 +1,9 @@
 package org.actornas.controller.task;
 
 import java.util.Optional;
-import org.actornas.controller.strategy.Results;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.results.EpochSummary;
+import org.actornas.strategies.proposal.Results;
 
 /** An action that the controller takes next. */
 public sealed interface Next {

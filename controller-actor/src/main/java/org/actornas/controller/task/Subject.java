@@ -9,6 +9,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /**
  * What the controller knows of the problem.

@@ -11,15 +11,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.SmallParallelism;
-import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.schedule.SmallSchedule;
-import org.actornas.controller.strategy.Replacement;
-import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.task.FinalsRules;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -39,6 +34,11 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
+import org.actornas.strategies.proposal.Distinct;
+import org.actornas.strategies.proposal.Replacement;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SearchStrategy;
+import org.actornas.strategies.proposal.StartingPoint;
 import org.slf4j.helpers.NOPLogger;
 
 /**

@@ -19,10 +19,7 @@ import java.util.function.Predicate;
 import org.actornas.controller.Cells;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Parallelism;
-import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SmallSchedule;
-import org.actornas.controller.strategy.Learned;
-import org.actornas.controller.strategy.Results;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.WorkerProtocol;
@@ -48,6 +45,9 @@ import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.runs.results.TrainingPoint;
+import org.actornas.strategies.proposal.Learned;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SampledArchitecture;
 import org.slf4j.helpers.NOPLogger;
 
 /** Runs a {@link ControllerCore} with workers of given speeds, in virtual time. */

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.FinalsRules;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -19,6 +18,7 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
 import org.actornas.runs.plan.Variants;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /** The settings of finals without a budget of time. */
 record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rules) {

@@ -8,9 +8,6 @@ import java.util.OptionalDouble;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.controller.core.ControllerAction;
-import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.Strategies;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -34,6 +31,9 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
+import org.actornas.strategies.Strategies;
+import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.strategies.proposal.SearchStrategy;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A search with a real strategy under shared weights, whose results a formula gives. */

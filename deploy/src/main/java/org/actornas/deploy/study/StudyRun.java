@@ -12,12 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.strategy.Replacement;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNotes;
+import org.actornas.strategies.proposal.Replacement;
 
 /**
  * One search of a study.

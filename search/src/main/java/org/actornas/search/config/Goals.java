@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.actornas.controller.steering.CostTable;
-import org.actornas.controller.steering.SteeringBound;
 import org.actornas.programs.trial.LinePattern;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
@@ -17,6 +15,8 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Units;
 import org.actornas.search.text.Printable;
+import org.actornas.strategies.steering.CostTable;
+import org.actornas.strategies.steering.SteeringBound;
 
 /**
  * The keys {@code objectives} and {@code constraints}.

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
@@ -31,6 +30,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.results.NamedChoices;
 import org.actornas.runs.results.NamedResult;
 import org.actornas.search.text.Printable;
+import org.actornas.strategies.proposal.StartingPoint;
 
 /** The key {@code start-with}. An object of this class completes one entry to an architecture. */
 final class StartWith {

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.actornas.controller.steering.CostTable;
 import org.actornas.search.text.Printable;
+import org.actornas.strategies.steering.CostTable;
 
 /**
  * One term of a constraint's {@code estimate}.

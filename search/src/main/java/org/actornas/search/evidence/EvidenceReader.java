@@ -24,9 +24,6 @@ import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
 import org.actornas.analysis.evidence.RunEvidence.Traces;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.policy.PolicyNetwork;
-import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.policy.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -43,6 +40,9 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.search.recorder.PolicyFile;
+import org.actornas.strategies.policy.PolicyNetwork;
+import org.actornas.strategies.policy.SampledDecisions;
+import org.actornas.strategies.proposal.SampledArchitecture;
 import org.actornas.tensorflow.SessionSettings;
 
 /**

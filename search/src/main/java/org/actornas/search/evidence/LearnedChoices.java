@@ -5,15 +5,15 @@ import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.Strategies;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.runs.Plan;
 import org.actornas.runs.Run;
 import org.actornas.search.recorder.PolicyFile;
+import org.actornas.strategies.Strategies;
+import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.strategies.proposal.SearchStrategy;
 import org.actornas.tensorflow.SessionSettings;
 
 /** The probability with which a search's final strategy samples each choice of each decision. */

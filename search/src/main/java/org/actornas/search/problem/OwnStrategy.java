@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.strategy.Explorer;
-import org.actornas.controller.strategy.Member;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.strategies.Explorer;
+import org.actornas.strategies.Member;
 import org.actornas.worker.engine.ExplainedFailureException;
 
 /** Creates the strategy that {@code run.strategy-class} names. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.actornas.controller.strategy.Member;
 import org.actornas.programs.process.ControlSocket;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -15,6 +14,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.results.NamedChoices;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.strategies.Member;
 
 /** Writes the messages to a Python strategy, which {@code actornas._strategy.server} reads. */
 final class StrategyMessages {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import org.actornas.controller.policy.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
@@ -20,6 +19,7 @@ import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.runs.results.TrainingPoint;
+import org.actornas.strategies.policy.SampledDecisions;
 
 /** Writes the curves and the distributions that TensorBoard shows for a run. */
 final class Curves {

@@ -21,8 +21,8 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.wire.VariablesRecord;
+import org.actornas.strategies.proposal.PolicySnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**

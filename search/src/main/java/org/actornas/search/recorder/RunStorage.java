@@ -22,7 +22,6 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
@@ -34,6 +33,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.KeptFiles;
 import org.actornas.search.migration.StoredState;
+import org.actornas.strategies.proposal.PolicySnapshot;
 
 /**
  * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.

@@ -3,10 +3,10 @@ package org.actornas.search.recorder;
 import java.util.List;
 import java.util.Map;
 import org.actornas.checkpoint.Extent;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.strategies.proposal.PolicySnapshot;
 
 /**
  * A checkpoint of a search. All parts are from the same moment, except that the weights may already

@@ -36,7 +36,6 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.finals.FinalStage;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockName;
@@ -48,6 +47,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.search.migration.SlicedShrink;
 import org.actornas.search.migration.StoredIdentity;
 import org.actornas.search.migration.StoredState;
+import org.actornas.strategies.proposal.PolicySnapshot;
 
 /**
  * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything except

@@ -4,11 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.actornas.controller.strategy.Results;
-import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Merit;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.strategies.proposal.Results;
+import org.actornas.strategies.proposal.SearchStrategy;
 
 /** Trains a new strategy on results that it has not proposed. */
 public final class Lessons {

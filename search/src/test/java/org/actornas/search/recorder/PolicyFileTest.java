@@ -13,7 +13,7 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.SavedParts;
-import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.strategies.proposal.PolicySnapshot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

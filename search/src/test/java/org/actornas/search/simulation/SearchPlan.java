@@ -10,7 +10,6 @@ import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.lease.SmallParallelism;
-import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.schedule.SearchSnapshot;
@@ -35,6 +34,7 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
+import org.actornas.strategies.proposal.SampledArchitecture;
 
 /**
  * Defines a small simulated search: its settings, the cells that it samples and their perplexities.

@@ -2,7 +2,6 @@ package org.actornas.search.migration.journal;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.schedule.ControllerSteps;
 import org.actornas.controller.schedule.PolicyProgress;
 import org.actornas.controller.schedule.SearchSnapshot;
@@ -15,6 +14,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
+import org.actornas.strategies.proposal.Baseline;
 
 /**
  * Rebuilds the state of a search with shared weights from the record of its finished epochs.

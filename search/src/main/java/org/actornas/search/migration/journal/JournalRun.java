@@ -16,7 +16,6 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -30,6 +29,7 @@ import org.actornas.search.recorder.PolicyFile;
 import org.actornas.search.recorder.RunFiles;
 import org.actornas.search.recorder.SavedSearch;
 import org.actornas.search.recorder.SavedSearchFormat;
+import org.actornas.strategies.proposal.PolicySnapshot;
 
 /**
  * The folder of a search that saved its state in a journal instead of checkpoints. This class never

@@ -1,5 +1,0 @@
-/** Estimates the numbers that have a bound, and moves architectures into the bounds. */
-@NullMarked
-package org.actornas.controller.steering;
-
-import org.jspecify.annotations.NullMarked;

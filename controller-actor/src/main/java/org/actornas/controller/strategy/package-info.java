@@ -1,5 +1,0 @@
-/** The search strategies, which decide what to evaluate next, given the results so far. */
-@NullMarked
-package org.actornas.controller.strategy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The Gaussian process that predicts results and explains them. */
-@NullMarked
-package org.actornas.protocol.gaussian;
-
-import org.jspecify.annotations.NullMarked;
