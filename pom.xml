@@ -20,6 +20,7 @@
   <modules>
     <module>checkpoint</module>
     <module>protocol</module>
+    <module>transfer</module>
     <module>analysis</module>
     <module>run-folder</module>
     <module>tensorflow</module>
@@ -142,6 +143,11 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>transfer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

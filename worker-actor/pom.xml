@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>transfer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>protocol</artifactId>
     </dependency>
     <dependency>

@@ -7,8 +7,6 @@ import java.util.function.DoubleSupplier;
 import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.cluster.hosting.WeightsLinks;
 import org.actornas.protocol.NodeProtocol;
-import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.WorkerCrew;
@@ -20,6 +18,8 @@ import org.actornas.search.problem.FoundDevices;
 import org.actornas.search.problem.OutOfMemoryEnd;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.NativeResources;
+import org.actornas.transfer.FolderCopier;
+import org.actornas.transfer.TransferSettings;
 
 /**
  * Prepares the workers of this node for a search. That reads files and takes seconds, so callers

@@ -17,10 +17,10 @@ import org.actornas.cluster.security.TokenCertificate;
 import org.actornas.cluster.security.TokenEngines;
 import org.actornas.cluster.security.UnusableCertificateException;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
+import org.actornas.transfer.TlsContexts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -35,7 +35,6 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
-import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.work.Claim;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunOutline;
@@ -44,6 +43,7 @@ import org.actornas.runs.Summary;
 import org.actornas.search.SearchActors;
 import org.actornas.search.lifecycle.FinishedRun;
 import org.actornas.search.logging.RunLogging;
+import org.actornas.transfer.WeightsServer;
 
 /**
  * Leads a search on this node: opens its files, starts its actors, offers the search to worker

@@ -25,11 +25,11 @@ import org.actornas.programs.files.TrialFiles;
 import org.actornas.programs.process.Supervisor;
 import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.DaemonThreads;
-import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.transfer.LeaderFolder.Receipt;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.LeftFiles;
+import org.actornas.transfer.DaemonThreads;
+import org.actornas.transfer.FolderCopier;
+import org.actornas.transfer.LeaderFolder.Receipt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

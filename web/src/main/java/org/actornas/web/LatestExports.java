@@ -13,11 +13,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.lifecycle.LatestModel;
+import org.actornas.transfer.DaemonThreads;
 import org.actornas.web.Requests.MissingException;
 
 /**

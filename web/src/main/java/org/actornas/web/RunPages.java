@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import org.actornas.analysis.measure.Importance;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
-import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Presentation;
@@ -33,6 +32,7 @@ import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.config.Runs;
 import org.actornas.search.logging.RecordedLog;
+import org.actornas.transfer.DaemonThreads;
 import org.actornas.web.Requests.MissingException;
 
 /**

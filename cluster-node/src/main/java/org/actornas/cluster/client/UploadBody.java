@@ -8,8 +8,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.runs.snapshots.SnapshotArchive;
+import org.actornas.transfer.DaemonThreads;
 
 /** Writes an archive while the HTTP client reads it, so that it needs neither heap nor disk. */
 final class UploadBody implements Closeable {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import org.actornas.protocol.transfer.FreeSpace;
+import org.actornas.transfer.FreeSpace;
 
 /**
  * The disk of a core node's folder of runs. The host saves states and logs on these threads, so

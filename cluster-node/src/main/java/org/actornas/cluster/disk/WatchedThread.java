@@ -7,7 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.transfer.DaemonThreads;
 
 /** Runs calls that may never return, one at a time. The thread ends while it is idle. */
 public final class WatchedThread implements Executor {

@@ -18,12 +18,12 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
-import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.FailedAttempt;
 import org.actornas.runs.LeftFiles;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SnapshotKind;
+import org.actornas.transfer.LeaderFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

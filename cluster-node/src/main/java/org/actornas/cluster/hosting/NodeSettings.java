@@ -3,7 +3,6 @@ package org.actornas.cluster.hosting;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -14,6 +13,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LatestModel;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.problem.SentText;
+import org.actornas.transfer.TlsContexts;
 
 /**
  * Combines the configurations of submitted searches with a node's own.

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.search.problem.SnapshotKind;
+import org.actornas.transfer.LeaderFolder;
 
 /** Sends snapshots to worker nodes, and tells the status how far they are. Thread-safe. */
 public final class RunningDownloads {

@@ -14,13 +14,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.FreeSpace;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.problem.SnapshotKind;
+import org.actornas.transfer.FreeSpace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,12 +10,12 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
-import org.actornas.protocol.transfer.TransferSettings;
-import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.transfer.TransferSettings;
+import org.actornas.transfer.WeightsServer;
 
 /** Sets up the transfers of shared weights between this node and others. */
 public record WeightsLinks(NodeSettings node) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
-import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.search.config.ClusterConfig;
+import org.actornas.transfer.TlsContexts;
 
 /**
  * The three PEM files by which a node authenticates itself and others. Each new connection for

@@ -11,7 +11,7 @@ import java.security.spec.NamedParameterSpec;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.net.ssl.SSLContext;
-import org.actornas.protocol.transfer.TlsContexts;
+import org.actornas.transfer.TlsContexts;
 import org.actornas.web.AccessToken;
 
 /**

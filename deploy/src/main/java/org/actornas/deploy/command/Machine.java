@@ -13,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.protocol.transfer.FreeSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -27,6 +26,7 @@ import org.actornas.tensorflow.NativeCache;
 import org.actornas.tensorflow.Precision;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
+import org.actornas.transfer.FreeSpace;
 
 /** The checks of {@code nas doctor}. */
 final class Machine {

@@ -4,7 +4,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.transfer.DaemonThreads;
 
 /**
  * Writes to a screen on a dedicated thread, in call order, so that a slow pipe or terminal does not

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.FolderArchive;
-import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.transfer.LeaderFolder;
-import org.actornas.protocol.transfer.LeaderFolder.Receipt;
 import org.actornas.runs.KeptFiles;
 import org.actornas.runs.LeftFiles;
 import org.actornas.runs.LeftFiles.Cause;
+import org.actornas.transfer.FolderArchive;
+import org.actornas.transfer.FolderCopier;
+import org.actornas.transfer.LeaderFolder;
+import org.actornas.transfer.LeaderFolder.Receipt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

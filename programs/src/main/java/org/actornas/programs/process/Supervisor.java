@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.actornas.programs.command.CommandLine;
 import org.actornas.programs.command.ProgramSettings;
-import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.transfer.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.TrainingFacts;
+import org.actornas.transfer.FolderShelf;
 import org.jspecify.annotations.Nullable;
 
 /** The weights that had the best validation of one training. */

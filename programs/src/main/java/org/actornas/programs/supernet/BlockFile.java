@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.transfer.FolderShelf;
 
 /** The file with a finalist's trained blocks. Each has its name, its length and its values. */
 final class BlockFile {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.transfer.FolderArchive;
+import org.actornas.transfer.FolderArchive;
 import org.actornas.worker.engine.StorageException;
 
 /**

@@ -13,12 +13,12 @@ import java.util.UUID;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.transfer.FreeSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SnapshotKind;
+import org.actornas.transfer.FolderCopier;
+import org.actornas.transfer.FreeSpace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

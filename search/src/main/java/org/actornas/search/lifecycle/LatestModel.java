@@ -12,7 +12,6 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.Finalist;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnfinishedModel;
@@ -21,6 +20,7 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.problem.SentText;
 import org.actornas.search.recorder.RunStorage;
 import org.actornas.search.text.FailureText;
+import org.actornas.transfer.FolderShelf;
 import org.actornas.worker.engine.Problem;
 
 /**

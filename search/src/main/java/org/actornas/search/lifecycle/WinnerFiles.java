@@ -15,11 +15,11 @@ import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.task.Finalist;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.json.JsonText;
+import org.actornas.transfer.FolderShelf;
 
 /** The files that the finals leave in the folder of a run. */
 public final class WinnerFiles {

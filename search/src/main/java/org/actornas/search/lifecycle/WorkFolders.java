@@ -20,8 +20,6 @@ import org.actornas.programs.files.CodeFolder;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.FolderArchive;
-import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.SearchConfig;
@@ -30,6 +28,8 @@ import org.actornas.search.problem.SentData;
 import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.SnapshotKind;
 import org.actornas.search.problem.StartFolder;
+import org.actornas.transfer.FolderArchive;
+import org.actornas.transfer.FolderCopier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

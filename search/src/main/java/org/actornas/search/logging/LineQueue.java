@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.transfer.DaemonThreads;
 
 /**
  * Writes lines on a thread of its own, so that no caller waits for a disk or a console. Lines that

@@ -8,7 +8,6 @@ import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.TrainingResult;
@@ -16,6 +15,7 @@ import org.actornas.recurrent.training.Checkpoint;
 import org.actornas.recurrent.training.EndReason;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.transfer.FolderShelf;
 
 /**
  * The state of a training that an earlier release ran without the actors. It lies in {@code

@@ -27,13 +27,13 @@ import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.KeptFiles;
 import org.actornas.search.migration.StoredState;
 import org.actornas.strategies.proposal.PolicySnapshot;
+import org.actornas.transfer.FolderShelf;
 
 /**
  * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.

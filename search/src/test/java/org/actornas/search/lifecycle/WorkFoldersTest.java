@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.actornas.protocol.cluster.SearchStage;
-import org.actornas.protocol.transfer.FolderArchive;
+import org.actornas.transfer.FolderArchive;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

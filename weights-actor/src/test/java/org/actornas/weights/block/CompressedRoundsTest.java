@@ -13,7 +13,6 @@ import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
-import org.actornas.protocol.transfer.Compression;
 import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
@@ -22,6 +21,7 @@ import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.transfer.Compression;
 import org.junit.jupiter.api.Test;
 
 class CompressedRoundsTest {

@@ -3,8 +3,8 @@ package org.actornas.worker.engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Report;
+import org.actornas.transfer.FolderShelf;
 
 /** The model's part of a {@link ResumableTraining}. It begins untrained, and serves one work. */
 public interface Trainable {

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Diagnostic;
-import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.TextFiles;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.transfer.FolderCopier;
+import org.actornas.transfer.FolderShelf;
 
 /** A {@link Problem} with its data loaded. Each node of a search has one. Thread-safe. */
 @FunctionalInterface

@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
+import org.actornas.transfer.FolderShelf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
