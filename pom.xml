@@ -30,7 +30,7 @@
     <module>worker-actor</module>
     <module>controller-actor</module>
     <module>text</module>
-    <module>recurrent</module>
+    <module>language-model</module>
     <module>programs</module>
     <module>search</module>
     <module>web</module>
@@ -202,7 +202,7 @@
       </dependency>
       <dependency>
         <groupId>org.actornas</groupId>
-        <artifactId>recurrent</artifactId>
+        <artifactId>language-model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

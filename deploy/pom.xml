@@ -252,7 +252,7 @@
                       </executiondata>
                       <structure name="recurrent">
                         <classfiles>
-                          <fileset dir="../recurrent/target/classes"/>
+                          <fileset dir="../language-model/target/classes"/>
                         </classfiles>
                       </structure>
                       <csv destfile="${project.build.directory}/coverage-recurrent.csv"/>

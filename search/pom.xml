@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>recurrent</artifactId>
+      <artifactId>language-model</artifactId>
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>

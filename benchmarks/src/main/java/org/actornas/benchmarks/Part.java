@@ -18,7 +18,7 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
 import org.actornas.benchmarks.workers.SlowWorkerProcess;
-import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.languagemodel.ConfiguredCorpus;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
 enum Part {

@@ -44,8 +44,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.languagemodel.recipe.RecipeName;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.search.problem.ProblemKinds;
 import org.actornas.search.warmstart.WarmStart;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class ArchitectureRulesTest {
 
   private static final String AKKA = "akka..";
   private static final String API = "org.actornas.api";
-  private static final String ONE_STAGE = "org.actornas.recurrent.recipe.onestage";
+  private static final String ONE_STAGE = "org.actornas.languagemodel.recipe.onestage";
   private static final DescribedPredicate<JavaClass> PUBLISHED =
       resideInAPackage(API).or(resideOutsideOfPackages("org.actornas..", AKKA, "com.typesafe.."));
 
@@ -106,8 +106,8 @@ class ArchitectureRulesTest {
           .definedBy("org.actornas.search..")
           .layer("programs")
           .definedBy("org.actornas.programs..")
-          .layer("recurrent")
-          .definedBy("org.actornas.recurrent..")
+          .layer("language-model")
+          .definedBy("org.actornas.languagemodel..")
           .layer("text")
           .definedBy("org.actornas.text..")
           .layer("runs")
@@ -138,7 +138,7 @@ class ArchitectureRulesTest {
           .mayOnlyBeAccessedByLayers("deploy", "cluster", "web")
           .whereLayer("programs")
           .mayOnlyBeAccessedByLayers("deploy", "search")
-          .whereLayer("recurrent")
+          .whereLayer("language-model")
           .mayOnlyBeAccessedByLayers("deploy", "search")
           .whereLayer("text")
           .mayOnlyAccessLayers("runs", "checkpoint", "protocol")
@@ -348,7 +348,7 @@ class ArchitectureRulesTest {
         .filteredOn(name -> sizes.get(name) > 35)
         .isSubsetOf(
             "org.actornas.deploy.command",
-            "org.actornas.recurrent.cell",
+            "org.actornas.languagemodel.cell",
             "org.actornas.search.config");
   }
 

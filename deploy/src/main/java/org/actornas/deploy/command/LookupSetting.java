@@ -1,7 +1,7 @@
 package org.actornas.deploy.command;
 
-import org.actornas.recurrent.form.PartKind;
-import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.languagemodel.form.PartKind;
+import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.search.config.ResolvedConfig;
 
 /**

@@ -1,6 +1,6 @@
 package org.actornas.deploy.command;
 
-import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.text.corpus.Corpus;
 

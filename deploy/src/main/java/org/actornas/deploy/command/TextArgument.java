@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.languagemodel.ConfiguredCorpus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.actornas.recurrent.inference.ScoredToken;
+import org.actornas.languagemodel.inference.ScoredToken;
 import org.jspecify.annotations.Nullable;
 
 /** Writes one of the {@code choices} of a response, whole or in pieces. */

@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.actornas.deploy.serve.CompletionRequest.Input;
-import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.inference.ScoredText;
-import org.actornas.recurrent.inference.ScoredToken;
-import org.actornas.recurrent.inference.TextSampler;
+import org.actornas.languagemodel.inference.ExportedModel;
+import org.actornas.languagemodel.inference.ScoredText;
+import org.actornas.languagemodel.inference.ScoredToken;
+import org.actornas.languagemodel.inference.TextSampler;
 
 /** Writes the texts of one request, and passes on its response or each of its chunks. */
 final class Completion {

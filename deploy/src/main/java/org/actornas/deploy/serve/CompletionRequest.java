@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.inference.Sampling;
-import org.actornas.recurrent.inference.TextSampler;
-import org.actornas.recurrent.inference.TextSampler.Request;
+import org.actornas.languagemodel.inference.ExportedModel;
+import org.actornas.languagemodel.inference.Sampling;
+import org.actornas.languagemodel.inference.TextSampler;
+import org.actornas.languagemodel.inference.TextSampler.Request;
 import org.actornas.text.corpus.Conversation;
 import org.actornas.text.corpus.Lexicon;
 

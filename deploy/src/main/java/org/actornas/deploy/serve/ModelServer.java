@@ -12,7 +12,7 @@ import akka.stream.javadsl.Sink;
 import com.typesafe.config.ConfigFactory;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.languagemodel.inference.ExportedModel;
 
 /** Serves one model, and a page to try it. */
 public final class ModelServer implements AutoCloseable {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.languagemodel.inference.ExportedModel;
 import org.actornas.text.corpus.Conversation;
 
 /**

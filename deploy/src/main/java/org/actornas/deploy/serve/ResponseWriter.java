@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.inference.TextSampler;
+import org.actornas.languagemodel.inference.ExportedModel;
+import org.actornas.languagemodel.inference.TextSampler;
 
 /**
  * Writes the text for a {@link ResponseRequest}, and passes on the response or each of its events.

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
-import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.inference.LineScores;
-import org.actornas.recurrent.inference.ScoredText;
-import org.actornas.recurrent.inference.TextScore;
-import org.actornas.recurrent.inference.WordSearch;
+import org.actornas.languagemodel.inference.ExportedModel;
+import org.actornas.languagemodel.inference.LineScores;
+import org.actornas.languagemodel.inference.ScoredText;
+import org.actornas.languagemodel.inference.TextScore;
+import org.actornas.languagemodel.inference.WordSearch;
 
 /** Turns the body of each request into the work that answers it. It knows nothing of HTTP. */
 final class ServedModel {

@@ -6,10 +6,10 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import org.actornas.recurrent.inference.LineScores;
-import org.actornas.recurrent.inference.ScoredText;
-import org.actornas.recurrent.inference.TextScore;
-import org.actornas.recurrent.training.BitsPerByte;
+import org.actornas.languagemodel.inference.LineScores;
+import org.actornas.languagemodel.inference.ScoredText;
+import org.actornas.languagemodel.inference.TextScore;
+import org.actornas.languagemodel.training.BitsPerByte;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.TextLines.Line;
 

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.languagemodel.export.TrainingResult;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.json.JsonText;
 import org.jspecify.annotations.Nullable;
 

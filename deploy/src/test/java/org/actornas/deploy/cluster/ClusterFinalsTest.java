@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.actornas.recurrent.TrainedResult;
+import org.actornas.languagemodel.TrainedResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;

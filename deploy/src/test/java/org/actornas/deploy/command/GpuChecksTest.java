@@ -3,8 +3,8 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.recurrent.model.ProbeStep;
-import org.actornas.recurrent.training.model.DefaultProbe;
+import org.actornas.languagemodel.model.ProbeStep;
+import org.actornas.languagemodel.training.model.DefaultProbe;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.actornas.recurrent.training.BitsPerByte;
+import org.actornas.languagemodel.training.BitsPerByte;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
-import org.actornas.recurrent.TrainedResult;
+import org.actornas.languagemodel.TrainedResult;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.Tag;

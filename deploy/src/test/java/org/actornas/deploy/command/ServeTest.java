@@ -36,7 +36,7 @@ import org.actornas.api.TextModel;
 import org.actornas.api.WritingOptions;
 import org.actornas.deploy.serve.ModelServer;
 import org.actornas.deploy.serve.ServerOptions;
-import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.languagemodel.inference.ExportedModel;
 import org.actornas.search.StoredRuns;
 import org.actornas.search.lifecycle.ModelFolder;
 import org.actornas.web.Browser;

@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.recurrent.TrainedResult;
+import org.actornas.languagemodel.TrainedResult;
 import org.actornas.search.SmallRuns;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.actornas.languagemodel.form.ArchitectureJson;
+import org.actornas.languagemodel.form.ArchitectureText;
+import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.recipe.Recipe;
+import org.actornas.languagemodel.recipe.onestage.FurtherRecipe;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.form.ArchitectureJson;
-import org.actornas.recurrent.form.ArchitectureText;
-import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.plan.StrategyName;
 

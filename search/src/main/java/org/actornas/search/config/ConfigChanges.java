@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import java.nio.file.Path;
 import java.util.Map;
-import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.languagemodel.ConfiguredCorpus;
 
 /**
  * A user's changes to a run of a cluster, as HOCON. They stay apart because a budget on the command

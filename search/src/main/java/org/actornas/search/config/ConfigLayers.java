@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.Optional;
-import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.languagemodel.recipe.RecipeName;
 import org.actornas.text.corpus.Reading;
 
 /**

@@ -5,8 +5,8 @@ import com.typesafe.config.ConfigFactory;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.actornas.recurrent.fit.OpenKeys;
-import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.languagemodel.fit.OpenKeys;
+import org.actornas.languagemodel.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
 
 /** The key {@code run.recipe}: the defaults of each recipe, and the keys that it cannot honour. */

@@ -5,10 +5,10 @@ import com.typesafe.config.ConfigFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.actornas.languagemodel.recipe.RecipeName;
+import org.actornas.languagemodel.speed.CostModel;
+import org.actornas.languagemodel.training.model.LstmSize;
 import org.actornas.protocol.log.Labelled;
-import org.actornas.recurrent.recipe.RecipeName;
-import org.actornas.recurrent.speed.CostModel;
-import org.actornas.recurrent.training.model.LstmSize;
 
 /** The keys that only the recipe one-stage has or lacks. */
 final class OneStageKeys {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.languagemodel.recipe.RecipeName;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;

@@ -15,16 +15,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.languagemodel.cell.Dropouts;
+import org.actornas.languagemodel.cell.Penalties;
+import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.recipe.RecipeName;
+import org.actornas.languagemodel.training.Choice;
+import org.actornas.languagemodel.training.TrainingSettings;
+import org.actornas.languagemodel.training.model.AdamWMethod;
+import org.actornas.languagemodel.training.model.SgdMethod;
+import org.actornas.languagemodel.training.model.Sizing;
 import org.actornas.protocol.log.Labelled;
-import org.actornas.recurrent.cell.Dropouts;
-import org.actornas.recurrent.cell.Penalties;
-import org.actornas.recurrent.cell.Regularization;
-import org.actornas.recurrent.recipe.RecipeName;
-import org.actornas.recurrent.training.Choice;
-import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.model.AdamWMethod;
-import org.actornas.recurrent.training.model.SgdMethod;
-import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.search.config.Key.Range;
 
 /** The keys under {@code from-scratch}, which describe the training of one model. */

@@ -3,7 +3,7 @@ package org.actornas.search.config;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.actornas.recurrent.training.model.SgdMethod;
+import org.actornas.languagemodel.training.model.SgdMethod;
 
 /**
  * Keys that a recipe does not read, because of the value of another key.

@@ -8,12 +8,12 @@ import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.languagemodel.TrainedResult;
+import org.actornas.languagemodel.export.TrainingResult;
+import org.actornas.languagemodel.training.Checkpoint;
+import org.actornas.languagemodel.training.EndReason;
+import org.actornas.languagemodel.training.TrainingCheckpoints;
 import org.actornas.protocol.work.Work;
-import org.actornas.recurrent.TrainedResult;
-import org.actornas.recurrent.export.TrainingResult;
-import org.actornas.recurrent.training.Checkpoint;
-import org.actornas.recurrent.training.EndReason;
-import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.transfer.FolderShelf;
 

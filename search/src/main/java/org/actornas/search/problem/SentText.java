@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
-import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.languagemodel.ConfiguredCorpus;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.snapshots.SnapshotArchive;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.actornas.languagemodel.speed.TimeGoal;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

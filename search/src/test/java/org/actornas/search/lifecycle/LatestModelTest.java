@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.languagemodel.inference.ExportedModel;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.runs.json.JsonText;

@@ -1,0 +1,57 @@
+package org.actornas.languagemodel.cell;
+
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Precision;
+import org.actornas.tensorflow.SessionSettings;
+import org.tensorflow.DeviceSpec;
+import org.tensorflow.Graph;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
+
+/**
+ * The graph and the device for a part of the model.
+ *
+ * @param tf the builder that adds operations to the graph and places them on the device
+ * @param isCpu whether the graph is known to run on a CPU
+ * @param shards the largest number of {@linkplain Shard shards} into which a model divides a
+ *     minibatch
+ * @param precision the precision of the {@link Factors} of matrix products
+ */
+public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards, Precision precision) {
+  /** Each shard needs a copy of the graph and memory for its gradients. */
+  private static final int MAX_SHARDS = 4;
+
+  public static GraphScope of(Graph graph, SessionSettings session) {
+    Device device = session.device();
+    DeviceSpec spec =
+        DeviceSpec.newBuilder()
+            .deviceType(device.isGpu() ? DeviceSpec.DeviceType.GPU : DeviceSpec.DeviceType.CPU)
+            .deviceIndex(device.tensorFlowIndex())
+            .build();
+    int shards = device.isGpu() ? 1 : Math.min(session.interOpThreads(), MAX_SHARDS);
+    return new GraphScope(
+        graph, Ops.create(graph).withDevice(spec), !device.isGpu(), shards, session.precision());
+  }
+
+  /** Returns a scope for a graph that another program runs, on a device of its choice. */
+  public static GraphScope portable(Graph graph) {
+    return new GraphScope(graph, Ops.create(graph), false, 1, Precision.FLOAT32);
+  }
+
+  /** Converts a tensor outside the time loops to a factor of matrix products. */
+  public Operand<TFloating> factor(Operand<TFloat32> tensor) {
+    return Factors.of(tf, precision, tensor);
+  }
+
+  /** The most shards for a model. Batch normalization needs all streams together. */
+  public int shardsFor(WeightsShape shape) {
+    return shape.normalization() == Normalization.BATCH ? 1 : shards;
+  }
+
+  /** Returns a scope that prefixes operation names with {@code name}. */
+  public GraphScope named(String name) {
+    return new GraphScope(graph, tf.withSubScope(name), isCpu, shards, precision);
+  }
+}

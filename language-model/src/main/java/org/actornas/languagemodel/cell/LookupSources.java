@@ -1,0 +1,39 @@
+package org.actornas.languagemodel.cell;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.text.corpus.Minibatch;
+import org.tensorflow.Operand;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/**
+ * The {@link Successors} of a minibatch as tensors.
+ *
+ * @param tokens ids plus 1, and 0 for no token: [T*B, K]
+ * @param features [T*B, K, F]
+ */
+record LookupSources(Operand<TInt32> tokens, Operand<TFloat32> features) implements PartInput {
+  @Override
+  public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int matches, int vocabulary) {
+    Successors found = new Successors(minibatch, shard, matches, vocabulary);
+    Shape shape = Shape.of((long) minibatch.steps() * shard.streams(), Successors.offered(matches));
+    return feeds ->
+        feeds
+            .array(tokens, shape, found.tokens)
+            .array(features, shape.append(Successors.FEATURES), found.features);
+  }
+
+  @Override
+  public Optional<Mixture> mixture(
+      Ops tf,
+      CellWeights weights,
+      TextInput text,
+      Operand<TFloat32> outputs,
+      Optional<Mixture> before) {
+    return Optional.of(new Lookup(tf, weights, text, this, outputs, before.map(Mixture::logMass)));
+  }
+}

@@ -1,0 +1,5 @@
+/** Draws cells. */
+@NullMarked
+package org.actornas.languagemodel.drawing;
+
+import org.jspecify.annotations.NullMarked;

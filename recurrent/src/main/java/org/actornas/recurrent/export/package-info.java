@@ -1,8 +1,0 @@
-/**
- * Exports a trained cell to files for other programs: the weights, the vocabulary, the result, a
- * SavedModel and a PyTorch module.
- */
-@NullMarked
-package org.actornas.recurrent.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the recipes need to fit the sizes of a new search to its text, its time and its workers. */
-@NullMarked
-package org.actornas.recurrent.fit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A recurrent cell, and the forms in which it is read and written. */
-@NullMarked
-package org.actornas.recurrent.form;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The paper's problem: the search for a recurrent cell of a language model. */
-@NullMarked
-package org.actornas.recurrent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Trains a model for a search, one lease at a time. */
-@NullMarked
-package org.actornas.recurrent.training.lease;
-
-import org.jspecify.annotations.NullMarked;

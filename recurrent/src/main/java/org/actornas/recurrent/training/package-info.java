@@ -1,5 +1,0 @@
-/** The training of one model: its settings, its trainer, its checkpoints and its scores. */
-@NullMarked
-package org.actornas.recurrent.training;
-
-import org.jspecify.annotations.NullMarked;
