@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
-import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.fit.ExpectedWorkers;
 import org.actornas.languagemodel.fit.ExpectedWorkers.Announced;
 import org.actornas.languagemodel.fit.ExpectedWorkers.Node;

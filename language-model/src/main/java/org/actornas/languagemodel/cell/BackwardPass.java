@@ -7,6 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
 import org.actornas.languagemodel.cell.TimeLoop.Sequences;
+import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.MatrixAxis;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

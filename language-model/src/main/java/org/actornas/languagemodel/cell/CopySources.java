@@ -2,6 +2,9 @@ package org.actornas.languagemodel.cell;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.Mixture;
+import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Operand;

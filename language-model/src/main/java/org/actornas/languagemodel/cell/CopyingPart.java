@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.List;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.text.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

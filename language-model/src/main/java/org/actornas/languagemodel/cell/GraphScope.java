@@ -1,5 +1,7 @@
 package org.actornas.languagemodel.cell;
 
+import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.Normalization;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
@@ -15,8 +17,7 @@ import org.tensorflow.types.family.TFloating;
  *
  * @param tf the builder that adds operations to the graph and places them on the device
  * @param isCpu whether the graph is known to run on a CPU
- * @param shards the largest number of {@linkplain Shard shards} into which a model divides a
- *     minibatch
+ * @param shards the largest number of shards into which a model divides a minibatch
  * @param precision the precision of the {@link Factors} of matrix products
  */
 public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards, Precision precision) {

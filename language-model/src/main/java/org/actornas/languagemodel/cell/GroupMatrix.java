@@ -1,5 +1,6 @@
 package org.actornas.languagemodel.cell;
 
+import org.actornas.languagemodel.ops.Factors;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

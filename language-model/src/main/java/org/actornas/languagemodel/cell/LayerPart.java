@@ -3,6 +3,7 @@ package org.actornas.languagemodel.cell;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.languagemodel.form.PartKind;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.text.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

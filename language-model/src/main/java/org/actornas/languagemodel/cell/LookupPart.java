@@ -2,6 +2,7 @@ package org.actornas.languagemodel.cell;
 
 import java.util.List;
 import java.util.Map;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.TextIndex;
 import org.tensorflow.Operand;

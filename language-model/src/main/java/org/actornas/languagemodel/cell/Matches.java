@@ -7,6 +7,7 @@ import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.PartKind;
+import org.actornas.languagemodel.ops.Shard;
 import org.actornas.text.corpus.Minibatch;
 
 /**

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.actornas.languagemodel.form.PartKind;
 import org.actornas.languagemodel.form.Parts;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.text.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -23,7 +24,7 @@ public abstract class PartModel {
     STATE,
     /** The part is the {@link ResidualLayer}. */
     OUTPUT,
-    /** The part is a {@link Mixture}. */
+    /** The part is a {@code Mixture}. */
     PREDICTION
   }
 

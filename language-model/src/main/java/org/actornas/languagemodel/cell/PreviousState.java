@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.List;
+import org.actornas.languagemodel.ops.Factors;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.List;
+import org.actornas.languagemodel.ops.StateScaling;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -12,7 +13,7 @@ import org.tensorflow.types.family.TType;
  *
  * <p>Inside both loops, each stream is a column of a matrix: [H, B]. Outside the loops, each stream
  * is a row: [B, H]. The formulas inside the loops are therefore transposed: {@code p W} becomes
- * {@code W^T p}. With columns, a {@link Shard}'s products with large weight matrices are faster.
+ * {@code W^T p}. With columns, a {@code Shard}'s products with large weight matrices are faster.
  * Also, the halves of a pre-activation are contiguous, so splitting it is cheap.
  *
  * @param hidden the hidden size H

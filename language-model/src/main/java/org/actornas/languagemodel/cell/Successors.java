@@ -3,6 +3,7 @@ package org.actornas.languagemodel.cell;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.actornas.languagemodel.ops.Shard;
 import org.actornas.text.corpus.Minibatch;
 import org.actornas.text.corpus.TextIndex;
 

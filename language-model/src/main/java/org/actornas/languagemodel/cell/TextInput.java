@@ -3,6 +3,7 @@ package org.actornas.languagemodel.cell;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.languagemodel.form.Parts;
+import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Operand;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.TensorList;
 import org.actornas.tensorflow.BackEdges;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;

@@ -11,6 +11,9 @@ import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.PartKind;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.ops.CellBlocks;
+import org.actornas.languagemodel.ops.Normalization;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 

@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
-import org.actornas.languagemodel.cell.Dropouts;
 import org.actornas.languagemodel.cell.PartModel;
+import org.actornas.languagemodel.dropout.Dropouts;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.runs.CorpusFacts;
 

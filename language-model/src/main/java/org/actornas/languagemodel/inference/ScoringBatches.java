@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.actornas.languagemodel.cell.InferenceGraph.Predicted;
-import org.actornas.languagemodel.cell.InferenceGraph.Scores;
+import org.actornas.languagemodel.graph.InferenceGraph.Predicted;
+import org.actornas.languagemodel.graph.InferenceGraph.Scores;
 import org.actornas.text.corpus.Minibatch;
 
 /** Scores texts side by side, because each time step has a fixed cost that its streams share. */

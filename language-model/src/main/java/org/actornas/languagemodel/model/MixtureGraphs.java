@@ -1,13 +1,13 @@
 package org.actornas.languagemodel.model;
 
 import java.util.function.Function;
-import org.actornas.languagemodel.cell.CellWeights;
 import org.actornas.languagemodel.cell.GraphScope;
-import org.actornas.languagemodel.cell.LanguageModel;
-import org.actornas.languagemodel.cell.MixedCell;
-import org.actornas.languagemodel.cell.MixtureGradients;
-import org.actornas.languagemodel.cell.TrainingGraph;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.darts.MixedCell;
+import org.actornas.languagemodel.graph.LanguageModel;
+import org.actornas.languagemodel.graph.MixtureGradients;
+import org.actornas.languagemodel.graph.TrainingGraph;
+import org.actornas.languagemodel.ops.CellWeights;
 import org.actornas.protocol.random.CounterRandom;
 
 /** The graphs that train and differentiate a {@link MixedCell} with the shared weights. */

@@ -1,7 +1,7 @@
 package org.actornas.languagemodel.model;
 
-import org.actornas.languagemodel.cell.Regularization;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.dropout.Regularization;
 
 /**
  * The sizes of the shared model and of its training minibatches.

@@ -1,16 +1,16 @@
 package org.actornas.languagemodel.model;
 
 import java.util.function.Function;
-import org.actornas.languagemodel.cell.CellVariables;
-import org.actornas.languagemodel.cell.EvaluationGraph;
 import org.actornas.languagemodel.cell.GraphScope;
-import org.actornas.languagemodel.cell.MinibatchScore;
-import org.actornas.languagemodel.cell.Regularization;
-import org.actornas.languagemodel.cell.TrainingGraph;
-import org.actornas.languagemodel.cell.TrainingStep;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.cell.Wiring;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.Parts;
+import org.actornas.languagemodel.graph.CellVariables;
+import org.actornas.languagemodel.graph.EvaluationGraph;
+import org.actornas.languagemodel.graph.MinibatchScore;
+import org.actornas.languagemodel.graph.TrainingGraph;
+import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import org.actornas.languagemodel.cell.TrainingStep;
+import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.languagemodel.training.model.CellModel;
 import org.actornas.languagemodel.training.model.FloatArray;
 import org.actornas.languagemodel.training.model.WeightSet;

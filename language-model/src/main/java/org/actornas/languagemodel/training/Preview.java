@@ -2,7 +2,7 @@ package org.actornas.languagemodel.training;
 
 import java.util.Arrays;
 import java.util.function.LongSupplier;
-import org.actornas.languagemodel.cell.MinibatchScore;
+import org.actornas.languagemodel.graph.MinibatchScore;
 import org.actornas.languagemodel.training.model.CellModel;
 import org.actornas.text.corpus.Minibatch;
 import org.actornas.text.corpus.Streams;

@@ -1,6 +1,6 @@
 package org.actornas.languagemodel.training;
 
-import org.actornas.languagemodel.cell.MinibatchScore;
+import org.actornas.languagemodel.graph.MinibatchScore;
 import org.actornas.languagemodel.training.model.CellModel;
 import org.actornas.text.corpus.Minibatch;
 import org.actornas.text.corpus.Streams;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.export.BestCellFolder;
 import org.actornas.languagemodel.form.ArchitectureText;
 import org.actornas.languagemodel.form.NodeForm;

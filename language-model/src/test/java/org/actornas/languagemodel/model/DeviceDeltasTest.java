@@ -3,12 +3,12 @@ package org.actornas.languagemodel.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.languagemodel.cell.Drawn;
-import org.actornas.languagemodel.cell.Dropouts;
-import org.actornas.languagemodel.cell.Penalties;
-import org.actornas.languagemodel.cell.Regularization;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.dropout.Dropouts;
+import org.actornas.languagemodel.dropout.Penalties;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
+import org.actornas.languagemodel.graph.Drawn;
 import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;

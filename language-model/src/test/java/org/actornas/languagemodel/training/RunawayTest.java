@@ -2,8 +2,8 @@ package org.actornas.languagemodel.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.actornas.languagemodel.cell.Regularization;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.training.model.CellModel;

@@ -18,7 +18,7 @@ import org.actornas.controller.core.SearchLog;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.task.Task;
-import org.actornas.languagemodel.cell.CellBlocks;
+import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Push;

@@ -2,7 +2,7 @@ package org.actornas.languagemodel.recipe.onestage;
 
 import java.nio.FloatBuffer;
 import java.util.stream.IntStream;
-import org.actornas.languagemodel.cell.WeightSpec;
+import org.actornas.languagemodel.ops.WeightSpec;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.languagemodel.training.model.WeightSet;
 

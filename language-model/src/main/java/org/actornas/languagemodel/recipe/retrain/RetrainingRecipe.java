@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.fit.ExpectedWorkers;
 import org.actornas.languagemodel.fit.FirstLines;
 import org.actornas.languagemodel.fit.Fit;

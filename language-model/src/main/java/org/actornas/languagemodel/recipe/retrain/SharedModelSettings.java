@@ -1,9 +1,9 @@
 package org.actornas.languagemodel.recipe.retrain;
 
-import org.actornas.languagemodel.cell.Normalization;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.form.Cells;
 import org.actornas.languagemodel.model.SharedOptimizer;
+import org.actornas.languagemodel.ops.Normalization;
 
 /**
  * The keys under {@code model}: the language model that has the shared weights. In formulas, its

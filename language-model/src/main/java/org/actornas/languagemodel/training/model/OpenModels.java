@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.dropout.Regularization;
 
 /**
  * Keeps a worker's latest models open between leases. Building a graph takes long, and on a GPU

@@ -1,10 +1,10 @@
 package org.actornas.languagemodel.training.model;
 
 import java.util.List;
-import org.actornas.languagemodel.cell.CellVariables;
-import org.actornas.languagemodel.cell.CellWeights;
-import org.actornas.languagemodel.cell.Optimizer;
 import org.actornas.languagemodel.cell.Wiring;
+import org.actornas.languagemodel.graph.CellVariables;
+import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.optimizer.Optimizer;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;

@@ -2,13 +2,13 @@ package org.actornas.languagemodel.recipe.onestage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.actornas.languagemodel.cell.Normalization;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.form.CellOutput;
 import org.actornas.languagemodel.form.Cells;
 import org.actornas.languagemodel.form.Layout;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.ops.Normalization;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

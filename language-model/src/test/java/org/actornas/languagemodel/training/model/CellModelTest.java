@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.actornas.languagemodel.cell.Drawn;
-import org.actornas.languagemodel.cell.Regularization;
+import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.Drawn;
 import org.actornas.languagemodel.training.model.CellModel.Weights;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
