@@ -17,7 +17,7 @@
     <coverage.phase>${integration.phase}</coverage.phase>
     <!-- the floors for the tests of all modules together -->
     <coverage.joint-floor>0.88</coverage.joint-floor>
-    <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
+    <coverage.language-model-floor>0.88</coverage.language-model-floor>
     <!-- no other module builds beside this one, so its tests run in two JVMs -->
     <forkCount>2</forkCount>
   </properties>
@@ -94,7 +94,9 @@
                     <include>worker-actor-?.*.jar</include>
                     <include>controller-actor-?.*.jar</include>
                     <include>text-?.*.jar</include>
-                    <include>recurrent-?.*.jar</include>
+                    <include>language-model-?.*.jar</include>
+                    <include>strategies-?.*.jar</include>
+                    <include>transfer-?.*.jar</include>
                     <include>programs-?.*.jar</include>
                     <include>search-?.*.jar</include>
                     <include>web-?.*.jar</include>
@@ -250,15 +252,15 @@
                       <executiondata>
                         <fileset dir=".." includes="*/target/jacoco.exec"/>
                       </executiondata>
-                      <structure name="recurrent">
+                      <structure name="language-model">
                         <classfiles>
                           <fileset dir="../language-model/target/classes"/>
                         </classfiles>
                       </structure>
-                      <csv destfile="${project.build.directory}/coverage-recurrent.csv"/>
+                      <csv destfile="${project.build.directory}/coverage-language-model.csv"/>
                       <check>
                         <rule>
-                          <limit counter="LINE" minimum="${coverage.recurrent-floor}"/>
+                          <limit counter="LINE" minimum="${coverage.language-model-floor}"/>
                         </rule>
                       </check>
                     </report>

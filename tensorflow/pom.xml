@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>

@@ -3,6 +3,7 @@ package org.actornas.deploy;
 import static com.tngtech.archunit.base.DescribedPredicate.allElements;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -67,6 +68,7 @@ class ArchitectureRulesTest {
   }
 
   private static final String AKKA = "akka..";
+  private static final String PROPOSAL = "org.actornas.strategies.proposal";
   private static final String API = "org.actornas.api";
   private static final String ONE_STAGE = "org.actornas.languagemodel.recipe.onestage";
   private static final DescribedPredicate<JavaClass> PUBLISHED =
@@ -76,7 +78,7 @@ class ArchitectureRulesTest {
   private static final String[] AKKA_PACKAGES = {
     "org.actornas.protocol",
     "org.actornas.protocol.serialization..",
-    "org.actornas.protocol.transfer..",
+    "org.actornas.transfer..",
     "org.actornas.controller",
     "org.actornas.worker",
     "org.actornas.weights",
@@ -122,6 +124,10 @@ class ArchitectureRulesTest {
           .definedBy("org.actornas.weights..")
           .layer("buffer")
           .definedBy("org.actornas.buffer..")
+          .layer("strategies")
+          .definedBy("org.actornas.strategies..")
+          .layer("transfer")
+          .definedBy("org.actornas.transfer..")
           .layer("tensorflow")
           .definedBy("org.actornas.tensorflow..", "org.tensorflow..", "org.bytedeco..")
           .layer("checkpoint")
@@ -146,22 +152,36 @@ class ArchitectureRulesTest {
           .mayOnlyAccessLayers("analysis", "checkpoint", "protocol")
           .whereLayer("analysis")
           .mayOnlyAccessLayers("checkpoint", "protocol")
+          .whereLayer("strategies")
+          .mayOnlyAccessLayers("tensorflow", "analysis", "runs", "checkpoint", "protocol")
+          .whereLayer("transfer")
+          .mayOnlyAccessLayers("protocol")
           .whereLayer("controller")
-          .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
+          .mayOnlyAccessLayers("strategies", "runs", "checkpoint", "protocol")
           .whereLayer("controller")
           .mayOnlyBeAccessedByLayers("deploy", "cluster", "web", "search")
           .whereLayer("worker")
-          .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
+          .mayOnlyAccessLayers("transfer", "tensorflow", "runs", "checkpoint", "protocol")
           .whereLayer("weights")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("buffer")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("tensorflow")
-          .mayNotAccessAnyLayer()
+          .mayOnlyAccessLayers("protocol")
           .whereLayer("checkpoint")
           .mayNotAccessAnyLayer()
           .whereLayer("protocol")
           .mayNotAccessAnyLayer();
+
+  @ArchTest
+  static final ArchRule the_controller_needs_no_tensorflow =
+      noClasses()
+          .that()
+          .resideInAnyPackage("org.actornas.controller..", PROPOSAL)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("org.actornas.strategies..", "..tensorflow..")
+                  .and(not(resideInAPackage(PROPOSAL))));
 
   @ArchTest
   static final ArchRule only_the_commands_use_the_terminal =
@@ -335,7 +355,7 @@ class ArchitectureRulesTest {
   static final ArchRule packages_have_no_cycles =
       slices().matching("org.actornas.(**)").should().beFreeOfCycles();
 
-  /** The commands, the graph of a cell and the configuration have many classes of one sort. */
+  /** The commands and the configuration have many classes of one sort. */
   @ArchTest
   static void no_other_package_has_more_than_35_classes(JavaClasses all) {
     Map<String, Long> sizes =
@@ -346,10 +366,7 @@ class ArchitectureRulesTest {
 
     assertThat(sizes.keySet())
         .filteredOn(name -> sizes.get(name) > 35)
-        .isSubsetOf(
-            "org.actornas.deploy.command",
-            "org.actornas.languagemodel.cell",
-            "org.actornas.search.config");
+        .isSubsetOf("org.actornas.deploy.command", "org.actornas.search.config");
   }
 
   @ArchTest

@@ -4,7 +4,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /** A recurrence that is applied to all time steps of a text. */
-interface Unrolling {
+public interface Unrolling {
 
   /** Records the hidden states h_1 to h_T, [T, B, H]. */
   Operand<TFloat32> states();

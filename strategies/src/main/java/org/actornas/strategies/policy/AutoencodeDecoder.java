@@ -17,7 +17,7 @@ import org.tensorflow.types.TFloat32;
  * one, so no hidden state contains it. The logits have no temperature and no tanh, because nothing
  * is sampled from the decoder.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  *
  * @param context the weights of the input h_D, [H, 4H]

@@ -29,7 +29,7 @@ import org.tensorflow.types.TInt32;
  * The encoder, predictor and decoder of neural architecture optimization (Luo et al., 2018, section
  * 3).
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  *
  * <p>Owns a graph and a session until it is closed.

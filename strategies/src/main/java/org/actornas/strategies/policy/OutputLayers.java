@@ -17,7 +17,7 @@ import org.tensorflow.types.TFloat32;
  * the {@link Logits} of h_t W_t and b_t, plus a mask. Two variables contain the weights and the
  * biases of all layers. The mask makes the probability of padding exactly 0.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class OutputLayers {

@@ -33,7 +33,7 @@ import org.tensorflow.types.TFloat32;
  * plus the weighted reconstruction loss. This graph computes the gradient of L_PG for R sampled
  * architectures. It receives the gradient of L_Sup from a {@link ReconstructionGraph}.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class PolicyTrainingGraph {

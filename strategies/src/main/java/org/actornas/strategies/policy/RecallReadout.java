@@ -28,7 +28,7 @@ import org.tensorflow.types.TInt32;
  * <p>The cost grows with the square of D. So in a large space, the sum over t has only a few evenly
  * spaced states, which include the last one.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  *
  * @param output the matrices V_s side by side, [H, (D-1) * C]

@@ -16,7 +16,7 @@ import org.tensorflow.types.TFloat32;
  * Computes the reconstruction loss L_Sup and its gradient for architectures from the memory buffer.
  * L_Sup does not depend on the rewards, so this graph can run while a worker evaluates.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class ReconstructionGraph {

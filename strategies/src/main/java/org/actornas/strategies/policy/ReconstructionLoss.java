@@ -11,7 +11,7 @@ import org.tensorflow.types.TFloat32;
  * Each {@linkplain ReconstructionForm form} of the loss is a mean over architectures and decisions.
  * A decision with one choice has a loss of 0.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  *
  * @param tf the API that adds operations to the graph

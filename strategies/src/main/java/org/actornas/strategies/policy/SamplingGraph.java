@@ -30,7 +30,7 @@ import org.tensorflow.types.TInt32;
  * the position of a row. Both are fixed here, so architecture i is bit-identical regardless of how
  * many architectures are requested.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class SamplingGraph {

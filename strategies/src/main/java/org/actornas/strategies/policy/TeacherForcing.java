@@ -14,7 +14,7 @@ import org.tensorflow.types.TInt32;
  * Runs the policy on given architectures. At each step, the LSTM reads the architecture's previous
  * decision instead of a sampled one.
  *
- * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 record TeacherForcing(

@@ -12,7 +12,7 @@ import org.actornas.protocol.work.Report;
  * of the rewards does not matter. An extreme reward, such as the loss of a training run that
  * diverged, does no harm.
  */
-final class RewardRanks {
+public final class RewardRanks {
   /** Bounds the cost of a rank. */
   private static final int KEPT = 1000;
 
@@ -28,7 +28,7 @@ final class RewardRanks {
   private final Objectives objectives;
   private final int kept;
 
-  RewardRanks(Objectives objectives) {
+  public RewardRanks(Objectives objectives) {
     this(objectives, KEPT);
   }
 
@@ -38,12 +38,12 @@ final class RewardRanks {
   }
 
   /** Ranks rewards that change as shared weights train. */
-  static RewardRanks ofRecent(Objectives objectives) {
+  public static RewardRanks ofRecent(Objectives objectives) {
     return new RewardRanks(objectives, RECENT);
   }
 
   /** Returns a copy that also has these reports. */
-  RewardRanks with(List<Report> more) {
+  public RewardRanks with(List<Report> more) {
     RewardRanks copy = new RewardRanks(objectives, kept + more.size());
     copy.reports.addAll(reports);
     more.forEach(copy::add);
@@ -51,13 +51,13 @@ final class RewardRanks {
   }
 
   /** Forgets all but the last few reports. */
-  void outdate() {
+  public void outdate() {
     while (reports.size() > CARRIED) {
       reports.removeFirst();
     }
   }
 
-  void add(Report report) {
+  public void add(Report report) {
     if (!report.hasFailed()) {
       reports.add(objectives.merit(report));
     }
@@ -67,7 +67,7 @@ final class RewardRanks {
   }
 
   /** Returns the {@linkplain Merit#rankAmong rank} of a report among the latest reports. */
-  double of(Report report) {
+  public double of(Report report) {
     return objectives.merit(report).rankAmong(reports);
   }
 }
