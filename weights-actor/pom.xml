@@ -35,5 +35,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>transfer</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

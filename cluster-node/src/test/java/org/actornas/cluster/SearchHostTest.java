@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class SearchHostTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final String SMALL = "nas.model.hidden-size = 8";
+  private static final String SMALL = "nas { run.recipe = fixed, model.hidden-size = 8 }";
 
   @TempDir private Path runs;
   private final AtomicLong now = new AtomicLong();

@@ -48,6 +48,7 @@ class BoundedRunTest {
                 "--run-id=run",
                 "--out=" + in,
                 "--data=" + SmallRuns.corpus(in),
+                "--recipe=bounded",
                 "--parameters=0.5k",
                 "--strategy=darts",
                 "--set=finals.minibatches=200",
@@ -117,6 +118,7 @@ class BoundedRunTest {
                         "validate",
                         "--json",
                         "--data=" + shared.resolve("text"),
+                        "--recipe=bounded",
                         "--time=5m",
                         "--set=model.bptt-steps=5",
                         "--set=from-scratch.adamw.weight-decay=0.25")
@@ -132,7 +134,9 @@ class BoundedRunTest {
 
   @Test
   void a_bound_that_no_model_meets_is_rejected_at_once() {
-    Ended ended = SmallSearch.plain("run", "--data=glosses", "--parameters=3k", "--out=" + folder);
+    Ended ended =
+        SmallSearch.plain(
+            "run", "--data=glosses", "--recipe=bounded", "--parameters=3k", "--out=" + folder);
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("is 3,000", "Raise --parameters");

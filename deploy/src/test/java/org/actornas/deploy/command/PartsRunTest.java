@@ -42,6 +42,7 @@ class PartsRunTest {
                 "--out",
                 home,
                 "--run-id=run",
+                "--recipe=parts",
                 "--parameters=8k",
                 "--epochs=2",
                 "--workers=1",
@@ -111,7 +112,8 @@ class PartsRunTest {
                 .collect(Collectors.joining()));
     Path run = home.resolve("run");
 
-    String summary = nas("run", "--text", book, "--time=40s", "--out", home, "--run-id=run");
+    String summary =
+        nas("run", "--text", book, "--recipe=parts", "--time=40s", "--out", home, "--run-id=run");
 
     // whether the searched model beats the LSTM depends on how far the time lets both train
     assertThat(summary).contains("chosen model", "bits per byte");
@@ -126,10 +128,15 @@ class PartsRunTest {
   @Test
   void a_study_with_parts_rejects_a_strategy_that_cannot_decide_them() {
     SmallSearch.Ended ended =
-        SmallSearch.plain("study", "--text=glosses", "--out=" + home, "--strategies=enas,darts");
+        SmallSearch.plain(
+            "study",
+            "--text=glosses",
+            "--recipe=parts",
+            "--out=" + home,
+            "--strategies=enas,darts");
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
-    assertThat(ended.err()).contains("search-space.parts=false");
+    assertThat(ended.err()).contains("--recipe fixed or bounded");
   }
 
   @Test

@@ -59,6 +59,7 @@ class RawTextCommandsTest {
             "--out",
             book.resolve("runs"),
             "--run-id=book",
+            "--recipe=parts",
             "--parameters=8k",
             "--epochs=1",
             "--workers=1",

@@ -87,6 +87,7 @@ class ServeTest {
         "--out=" + home,
         "--run-id=chat",
         "--seed=1",
+        "--recipe=parts",
         "--parameters=15k",
         "--epochs=5",
         "--set=corpus.documents=true",
