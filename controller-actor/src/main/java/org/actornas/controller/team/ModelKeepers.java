@@ -27,6 +27,8 @@ public final class ModelKeepers {
   private final Map<String, Finished> finished = new HashMap<>();
 
   /**
+   * A model's lease that is under way.
+   *
    * @param workers the holder first
    */
   public record Running(LeaseId lease, Task.ModelTraining task, List<String> workers) {}

@@ -146,6 +146,8 @@ public final class ModelTeams {
   }
 
   /**
+   * Takes note that a model's lease has ended.
+   *
    * @param waited how long the holder has waited for the store and its teammates
    * @param isWhole false if the lease has ended early, so that its waiting says nothing of the link
    */

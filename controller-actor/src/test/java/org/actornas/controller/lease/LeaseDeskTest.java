@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -16,12 +15,10 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.junit.jupiter.api.Test;
-import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 class LeaseDeskTest {
   private static final long NOW = 5;
-  private static final Supplier<Logger> LOG = () -> NOPLogger.NOP_LOGGER;
 
   /** The desk's decisions, recorded as text. A worker's name serves as its address. */
   private final List<String> decisions = new ArrayList<>();
@@ -33,7 +30,7 @@ class LeaseDeskTest {
           2,
           new Scribe(),
           new AllButC(),
-          LOG,
+          () -> NOPLogger.NOP_LOGGER,
           0);
 
   @Test

@@ -323,7 +323,8 @@ class SupernetCommandsTest {
         "--architecture={layers = 0}",
         "--minibatches=150",
         "--set=finals.minibatches-per-lease=50");
-    Path old = Files.createDirectories(folder.resolve("old/best")).getParent();
+    Path old = folder.resolve("old");
+    Files.createDirectories(old.resolve("best"));
     Files.writeString(old.resolve("best/architecture.json"), "{\"layers\":0}\n");
     Files.writeString(
         old.resolve("config.conf"),

@@ -58,6 +58,8 @@ public final class GraphMasks {
   }
 
   /**
+   * Draws the masks of a minibatch.
+   *
    * @param tokens the ids of the input tokens, [T*B]
    */
   public DropoutInput ofText(Operand<TInt32> tokens, int batch) {

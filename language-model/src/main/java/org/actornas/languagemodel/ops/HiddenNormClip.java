@@ -13,6 +13,8 @@ import org.tensorflow.types.TFloat32;
 public record HiddenNormClip(float maxNorm) implements StateScaling {
 
   /**
+   * A state within the limit.
+   *
    * @param state the clipped state h, [H, B]
    * @param scale the scale factor s of each column, [1, B]
    */

@@ -98,6 +98,8 @@ public final class Optimizer {
   }
 
   /**
+   * The operations of one update.
+   *
    * @param norm the gradient's norm before clipping, a scalar
    * @param applied whether the weights change, a scalar
    * @param updates the operations that update the weights
