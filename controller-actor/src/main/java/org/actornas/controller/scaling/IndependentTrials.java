@@ -1,6 +1,5 @@
 package org.actornas.controller.scaling;
 
-
 import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.schedule.ProgramTrials;
