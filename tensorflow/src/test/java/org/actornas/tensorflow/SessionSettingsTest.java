@@ -47,6 +47,17 @@ class SessionSettingsTest {
   }
 
   @Test
+  void a_frozen_session_computes_what_its_graph_says() {
+    try (Graph graph = new Graph();
+        Session session = new SessionSettings(Device.CPU, 1, 2).sequential().openFrozen(graph)) {
+      Ops tf = Ops.create(graph);
+      try (Result result = session.runner().fetch(tf.math.square(tf.constant(3f))).run()) {
+        assertThat(((TFloat32) result.get(0)).getFloat()).isEqualTo(9);
+      }
+    }
+  }
+
+  @Test
   void the_stated_version_is_that_of_the_native_library() {
     assertThat(Gpus.loadTensorFlow()).isEqualTo(Gpus.TENSORFLOW_VERSION);
   }

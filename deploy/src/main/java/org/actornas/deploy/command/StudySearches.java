@@ -49,7 +49,7 @@ record StudySearches(
     for (String name : plan.searches().keySet()) {
       open += RunDirectory.isComplete(study.resolve(name)) ? 0 : 1;
     }
-    Countdown countdown = new Countdown(0, open, System::nanoTime);
+    Countdown countdown = new Countdown(open, System::nanoTime);
     int number = 0;
     int searched = 0;
     int end = ExitCode.OK.code();

@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
       "Train the model of a run further, or an architecture from scratch. Then test and export it.",
       "Each training is a new run with all workers, and replaces no model.",
       "With RUN, a language model goes on from its weights, with the same text or another one.",
-      "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
+      "To continue a training that was stopped, name its run to nas resume, or repeat the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
   private static final String BEST = "best";
@@ -233,6 +233,13 @@ final class TrainCommand implements Callable<Integer> {
   private int giveModel(Path run, ResolvedConfig wanted, ArchitectureJson model) throws Exception {
     lookup(wanted).require(model.architecture());
     TrainingRun.warnIfUnfinished(run, err::println);
+    if (wanted.source(ID).startsWith("--") && !run.endsWith(wanted.settings().run().id())) {
+      note(
+          Diagnostic.note(
+              "option-ignored",
+              "--run-id has no effect, because %s has no model yet and gets this one"
+                  .formatted(run)));
+    }
     Path inner = RunFile.TRAINING.in(run);
     return copyingModel(
         run,
@@ -254,6 +261,10 @@ final class TrainCommand implements Callable<Integer> {
       if (hasModel(RunFile.TRAINING.in(run))) {
         TrainingRun.copyModel(RunFile.TRAINING.in(run), run);
         log("the model is in " + RunFile.BEST.in(run));
+      } else {
+        log(
+            "to continue, so that %s gets the model: %s"
+                .formatted(run, SuggestedCommand.of("train", run.toString())));
       }
       return code;
     }

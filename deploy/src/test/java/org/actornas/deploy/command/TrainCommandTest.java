@@ -60,6 +60,29 @@ class TrainCommandTest {
   }
 
   @Test
+  void a_search_cannot_change_its_model_while_that_trains() throws IOException {
+    Path run = SmallSearch.run(folder, "random");
+    Files.createDirectory(run.resolve("training"));
+
+    Ended ended = SmallSearch.plain("resume", run.toString(), "--epochs=3");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("training/");
+  }
+
+  @Test
+  void the_configuration_of_a_training_takes_no_other_text() throws IOException {
+    SmallSearch.nas(folder, "train", "--architecture=lstm", "--run-id=first");
+
+    Ended ended =
+        SmallSearch.plain(
+            "validate", "--config=" + folder.resolve("first/config.conf"), "--data=glosses");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("nas train RUN --text");
+  }
+
+  @Test
   void a_training_from_scratch_follows_the_schedule_of_sgd_and_ends_by_its_patience()
       throws IOException {
     Ended ended =

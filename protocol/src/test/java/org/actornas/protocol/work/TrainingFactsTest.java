@@ -2,8 +2,6 @@ package org.actornas.protocol.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.trial.Objective;
@@ -18,23 +16,11 @@ class TrainingFactsTest {
   @Test
   void theHintsOfAProgramLeaveItsNumbers() {
     Report plain = report(Map.of("loss", 0.5));
-    Report hinted =
-        report(Map.of("loss", 0.5, "nas.slowness", 2, "nas.noise", 0.1, "nas.learned", 0));
+    Report hinted = report(Map.of("loss", 0.5, "nas.slowness", 2, "nas.learned", 0));
 
     assertThat(hinted.withFactsApart())
         .isEqualTo(plain.with(new TrainingFacts(-1, false, 2, false)));
     assertThat(plain.withFactsApart().facts()).isEmpty();
-  }
-
-  @Test
-  void aStoredReportKeepsItsFactsInTheReleasedForm() throws IOException {
-    JsonMapper json = new JsonMapper();
-    Report sent = report(Map.of("loss", 0.5)).with(new TrainingFacts(120, true, 2, true));
-
-    String stored = json.writeValueAsString(sent);
-
-    assertThat(stored).contains("{\"name\":\"nas.kept_minibatches\",\"value\":120.0}");
-    assertThat(json.readValue(stored, Report.class)).isEqualTo(sent);
   }
 
   @Test

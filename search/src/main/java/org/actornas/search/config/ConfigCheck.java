@@ -20,6 +20,8 @@ import org.actornas.protocol.log.Diagnostic;
  */
 record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) {
 
+  private static final String MODEL = "nas.facts.base-architecture";
+
   static final String COMMAND = "nas.evaluation.command";
   static final String DECISIONS = "nas.search-space.decisions";
 
@@ -54,6 +56,11 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
       problems.addAll(problems.isEmpty() ? SampleLimits.exceededBy(values) : List.of());
     }
 
+    if (isNew && layers.repeatsRunWithOtherText() && !values.getString(MODEL).isEmpty()) {
+      messages.report(
+          "--config",
+          "this is the configuration of a training, whose model belongs to its own text. For another text, use nas train RUN --text TEXT");
+    }
     messages.requireNoMistake();
     SearchConfig settings = read.orElseThrow();
     List<Diagnostic> notes =

@@ -63,7 +63,8 @@ final class ConfigLayers {
     if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
       given = given.withValue(TOKENS, WrittenValue.plain(Reading.Tokens.WORDS.label(), "--data"));
     }
-    if (lendsLookupToOtherText()) {
+    if (repeatsRunWithOtherText() && !commandLine().hasPath(OneStageKeys.LOOKUP)) {
+      // A run has recorded its lookup for its own text, and another one may be private.
       given = given.withValue(OneStageKeys.LOOKUP, WrittenValue.plain(false, "reference.conf"));
     }
     return isDemo && sharesCells(given) && !ProgramDefaults.sets(given, "nas.corpus")
@@ -90,14 +91,12 @@ final class ConfigLayers {
                 kind.reads(ProblemKind.Keys.CORPUS) && kind.reads(ProblemKind.Keys.SHARED_WEIGHTS));
   }
 
-  /** A run has recorded its lookup for its own text, and another one may be private. */
-  private boolean lendsLookupToOtherText() {
+  boolean repeatsRunWithOtherText() {
     Config typed = commandLine();
     return repeatsRun
         && stored.isEmpty()
         && typed.isResolved()
         && typed.hasPath(TEXT)
-        && !typed.hasPath(OneStageKeys.LOOKUP)
         && !typed.getAnyRef(TEXT).equals(file.getAnyRef(TEXT));
   }
 

@@ -238,7 +238,9 @@ public final class ConfigSources {
    */
   public ConfigSources accepted(String hocon, String origin) {
     fileOrigin = ConfigCheck.Origin.ACCEPTED;
-    return text(hocon, origin);
+    text(hocon, origin);
+    layers.file = StoredConfig.renamed(layers.file);
+    return this;
   }
 
   private void untrusted(String hocon, String origin, List<String> forbidden) {

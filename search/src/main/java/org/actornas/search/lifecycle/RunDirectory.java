@@ -239,7 +239,10 @@ public record RunDirectory(String id, Path path) {
         Files.exists(RunFile.FINALS_RESULT.in(path))
             && Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(path));
     for (Path trained :
-        List.of(RunFile.TRAINING_RESULT.in(path), RunFile.TRAINING_CHECKPOINTS.in(path))) {
+        List.of(
+            RunFile.TRAINING_RESULT.in(path),
+            RunFile.TRAINING_CHECKPOINTS.in(path),
+            RunFile.TRAINING.in(path))) {
       if (Files.exists(trained) && !isOfFinals) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,

@@ -50,6 +50,8 @@ public final class StoredConfig {
 
   private static final String CALLER = "nas.facts.caller";
   private static final String SHRINK_JOB = "actornas.shrink_job";
+  private static final String KIND_KEY = "nas.evaluation.kind";
+  private static final String BOUND = "nas.from-scratch.parameters";
   private static final String FILES = "nas.corpus.files";
 
   /** The line of {@code evaluation.kind}, as the releases before the saved objectives wrote it. */
@@ -60,6 +62,11 @@ public final class StoredConfig {
 
   /** Returns a stored configuration in today's form. One that has it already stays as it is. */
   public static Config lifted(Config stored) {
+    return withCaller(withListing(withRecipe(renamed(stored).withFallback(ADDED))));
+  }
+
+  /** Gives the keys of a text that a cluster has stored today's names. It may have only some. */
+  public static Config renamed(Config stored) {
     Config config = stored;
     for (Map.Entry<String, String> key : RENAMED.entrySet()) {
       if (valueOf(config, key.getKey()).isPresent()) {
@@ -72,7 +79,7 @@ public final class StoredConfig {
     for (String key : REMOVED) {
       config = config.withoutPath(key);
     }
-    return withCaller(withListing(withRecipe(config.withFallback(ADDED))));
+    return config;
   }
 
   /** Whether a run's config.conf has the command that it runs, and not one cut at its commas. */
@@ -94,8 +101,12 @@ public final class StoredConfig {
     if (!has(config, RECIPE, UNNAMED)) {
       return config;
     }
-    if (has(config, "nas.from-scratch.parameters", "0")) {
+    boolean isLanguageModel = has(config, KIND_KEY, "shared") || has(config, KIND_KEY, "scratch");
+    if (has(config, BOUND, "0")) {
       return with(config, RECIPE, "fixed");
+    }
+    if (!isLanguageModel) { // its bound has had no effect
+      return with(with(with(config, RECIPE, "fixed"), BOUND, 0), "nas.from-scratch.hidden-size", 1);
     }
     return with(
         config, RECIPE, has(config, "nas.search-space.parts", "true") ? "parts" : "bounded");

@@ -104,6 +104,26 @@ class AddedKeysTest {
   }
 
   @Test
+  void a_program_whose_bound_has_had_no_effect_still_opens() throws Exception {
+    String text = Configs.withDecisions(folder, "{ name = x, choices = [1] }").runText();
+    Path stored =
+        Files.writeString(
+            folder.resolve("config.conf"),
+            text + "nas { run.recipe = auto, from-scratch.parameters = 100k }");
+
+    assertThat(new ConfigSources().run(stored).resolve().settings().hasCommand()).isTrue();
+  }
+
+  @Test
+  void a_short_text_that_a_cluster_has_accepted_gets_the_names_of_today() throws Exception {
+    ConfigSources accepted =
+        new ConfigSources()
+            .accepted("nas { run.code = abc, weights.own-optimizers = false }", "stored");
+
+    assertThat(accepted.resolve().settings().shipping().code()).isEqualTo("abc");
+  }
+
+  @Test
   void a_stored_job_of_shrink_gets_its_facts_and_the_module_of_today() {
     Config lifted =
         StoredConfig.lifted(
