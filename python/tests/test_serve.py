@@ -40,7 +40,7 @@ class ServedModel(unittest.TestCase):
         cls.call(
             "./nas", "train", "--architecture=lstm", "--text=chat.jsonl", "--run-id=chat", "--seed=1",
             "--parameters=15k", "--epochs=6", "--set=corpus.documents=true", "--set=from-scratch.batch-size=8",
-            "--set=from-scratch.adamw.learning-rate=0.02",
+            "--set=from-scratch.adamw.learning-rate=0.02", "--recipe=parts", "--workers=1",
         )  # fmt: skip
         (cls.folder / "runs/book").symlink_to("chat")
         server = subprocess.Popen(

@@ -254,6 +254,7 @@ class RefusalTest(CommandCase):
         self.addCleanup(hub.shutdown)
         deaf = self.enterContext(socket.socket())
         deaf.bind(("127.0.0.1", 0))
+        self.variables |= {"HF_HUB_ETAG_TIMEOUT": "10"}  # a socket rejects the huge limit that some machines set
 
         for name, port, text in [
             ("lab/gated", hub.server_port, "is gated"),
