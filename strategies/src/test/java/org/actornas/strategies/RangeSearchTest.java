@@ -30,6 +30,7 @@ import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.strategies.proposal.Guidance;
 import org.actornas.strategies.proposal.Replacement;
 import org.actornas.strategies.proposal.Results;
 import org.actornas.strategies.proposal.SampledArchitecture;

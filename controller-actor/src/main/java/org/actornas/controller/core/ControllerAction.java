@@ -12,7 +12,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.TrainingPoint;
-import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Guidance;
 import org.actornas.strategies.proposal.Results;
 import org.actornas.strategies.proposal.SampledArchitecture;
 import org.actornas.strategies.proposal.SearchStrategy;

@@ -5,7 +5,7 @@ import org.actornas.controller.task.Next;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.plan.Budget;
-import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Guidance;
 import org.actornas.strategies.proposal.StartingPoint;
 
 /**

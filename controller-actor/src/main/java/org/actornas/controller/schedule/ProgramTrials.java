@@ -17,9 +17,9 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Effort;
-import org.actornas.strategies.Guidance;
 import org.actornas.strategies.proposal.Coverage;
 import org.actornas.strategies.proposal.Distinct;
+import org.actornas.strategies.proposal.Guidance;
 
 /**
  * The loop of the tuner, in which a program evaluates each architecture by itself. A trial can take

@@ -16,7 +16,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
-import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Guidance;
 
 /**
  * The stage in which the strategy searches: it proposes architectures in controller steps, and

@@ -14,7 +14,7 @@ import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.results.Effort;
-import org.actornas.strategies.Guidance;
+import org.actornas.strategies.proposal.Guidance;
 
 /**
  * The loop of the paper (Adam and Lorraine, 2019). Each epoch trains the shared weights and then

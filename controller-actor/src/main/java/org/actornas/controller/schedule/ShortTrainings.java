@@ -14,9 +14,9 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
-import org.actornas.strategies.Guidance;
 import org.actornas.strategies.proposal.Coverage;
 import org.actornas.strategies.proposal.Distinct;
+import org.actornas.strategies.proposal.Guidance;
 import org.actornas.strategies.proposal.StartingPoint;
 
 /**

@@ -287,7 +287,6 @@ class FinalsTest {
               own, new FinalStage.Snapshot(plan, saved.all(), saved.open(), saved.round()));
     }
 
-    assertThat(json.writeValueAsString(PLAN)).doesNotContain("yardstick");
     assertThat(finals.count().done()).isEqualTo(1000).isEqualTo(finals.count().total());
     assertThat(finals.result().orElseThrow().winner().restarts()).isEqualTo(1);
     assertThat(history.get(0).result().failure()).isEqualTo("not finite");

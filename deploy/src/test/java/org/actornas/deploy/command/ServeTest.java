@@ -88,6 +88,7 @@ class ServeTest {
         "--run-id=chat",
         "--seed=1",
         "--recipe=parts",
+        "--workers=1",
         "--parameters=15k",
         "--epochs=5",
         "--set=corpus.documents=true",

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -16,10 +20,10 @@ class BlockDeltaTest {
 
   @Test
   void the_delta_between_two_values_leads_from_one_to_the_other() {
-    BlockDelta delta = BlockDelta.between(BASE, new float[] {1.5f, 1}, 0);
+    BlockDelta delta = new BlockDelta(NAME, 3, new float[] {0.5f, -1});
 
-    assertThat(delta)
-        .isEqualTo(new BlockDelta(NAME, 3, new float[] {0.5f, -1}))
+    assertThat(BlockDelta.between(BASE, new float[] {1.5f, 1}, 0))
+        .isEqualTo(new BlockDelta(NAME, 3, Bfloat16.pack(new float[] {0.5f, -1})))
         .hasToString("w@3+");
     assertThat(delta.addedTo(BASE.values(), 1)).containsExactly(1.5f, 1);
     assertThat(delta.addedTo(BASE.values(), 0.5f)).containsExactly(1.25f, 1.5f);
@@ -30,6 +34,23 @@ class BlockDeltaTest {
   void a_note_is_no_change_of_a_block() {
     assertThat(BlockDelta.note("loss", 1).isNote()).isTrue();
     assertThat(new BlockDelta(BlockDelta.GRADIENT, 0, new float[1]).isNote()).isFalse();
+  }
+
+  @Test
+  void a_message_keeps_its_content_when_the_sender_changes_a_collection() {
+    Map<BlockName, Long> versions = new HashMap<>(Map.of(NAME, 3L));
+    List<BlockValue> blocks = new ArrayList<>(List.of(BASE));
+    ActorRef<WeightsProtocol.Answer> worker = TestInbox.<WeightsProtocol.Answer>create().getRef();
+    var pull = new WeightsProtocol.Pull(1, versions, worker);
+    var pulled = new WeightsProtocol.Pulled(1, blocks, 4);
+    var seed = new WeightsProtocol.Seed(1, blocks, worker);
+
+    versions.clear();
+    blocks.clear();
+
+    assertThat(pull.known()).containsEntry(NAME, 3L);
+    assertThat(pulled.changed()).containsExactly(BASE);
+    assertThat(seed.blocks()).containsExactly(BASE);
   }
 
   @Test

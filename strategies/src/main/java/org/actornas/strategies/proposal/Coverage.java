@@ -11,7 +11,6 @@ import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
-import org.actornas.strategies.Guidance;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture

@@ -1,12 +1,9 @@
-package org.actornas.strategies;
+package org.actornas.strategies.proposal;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.strategies.proposal.SampledArchitecture;
-import org.actornas.strategies.proposal.SearchStrategy;
-import org.actornas.strategies.proposal.UntriedProposals;
 
 /**
  * Says what a strategy's samples begin with, and what they avoid.
