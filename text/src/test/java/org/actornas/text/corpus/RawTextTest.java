@@ -346,7 +346,7 @@ class RawTextTest {
   @CsvSource({
     "GIT,.notes/tracked.md build/tracked.md clone/own.txt new.md tracked.txt",
     "GITIGNORE,new.md",
-    "ALL,.env .gitignore .notes/cache.md .notes/tracked.md build/made.md build/tracked.md clone/own.txt new.md output.txt tracked.txt"
+    "ALL,.gitignore .notes/cache.md .notes/tracked.md build/made.md build/tracked.md clone/own.txt new.md output.txt tracked.txt"
   })
   void a_repository_gives_the_files_of_its_listing(Reading.Listing listing, String expected)
       throws Exception {
