@@ -170,9 +170,15 @@ final class TrainCommand implements Callable<Integer> {
   /** Places a new run in the folder that has an earlier one, unless the user names a place. */
   private static ResolvedConfig beside(Path run, ResolvedConfig wanted) {
     ResolvedConfig named = wanted.source(ID).startsWith("--") ? wanted : wanted.with(ID, "");
-    return wanted.isGiven(DIRECTORY)
-        ? named
-        : named.with(DIRECTORY, run.toAbsolutePath().normalize().resolveSibling("").toString());
+    return wanted.isGiven(DIRECTORY) ? named : named.with(DIRECTORY, folderOf(run).toString());
+  }
+
+  /** The folder that contains a run, as the user has written it if that is possible. */
+  private static Path folderOf(Path run) {
+    Path written = run.normalize();
+    return written.getParent() == null || written.endsWith("..")
+        ? written.toAbsolutePath().normalize().resolveSibling("")
+        : written.resolveSibling("");
   }
 
   private static ResolvedConfig at(Path folder, ResolvedConfig wanted) {
