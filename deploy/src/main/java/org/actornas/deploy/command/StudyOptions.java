@@ -63,10 +63,16 @@ final class StudyOptions {
     }
   }
 
+  /** Whether an option asks for a study. */
+  boolean areGiven() {
+    return Stream.of(seeds, strategies, varied).anyMatch(list -> !list.isEmpty());
+  }
+
   /** Whether an option or the configuration asks for a study. */
   boolean areGiven(SearchConfig.Study study) {
-    return Stream.of(seeds, strategies, varied, study.seeds(), study.strategies(), study.vary())
-        .anyMatch(list -> !list.isEmpty());
+    return areGiven()
+        || Stream.of(study.seeds(), study.strategies(), study.vary())
+            .anyMatch(list -> !list.isEmpty());
   }
 
   /** Returns the lists of a new study. An option replaces the list of the configuration. */

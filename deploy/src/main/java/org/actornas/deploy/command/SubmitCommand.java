@@ -126,7 +126,9 @@ final class SubmitCommand implements Callable<Integer> {
     text.addTo(config);
     requireExpectable("--expect-workers", expectedWorkers);
     requireExpectable("--expect-gpu-memory", expectedGib);
-    ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
+    ConfigSources given = config.sources().forCluster();
+    ResolvedConfig resolved =
+        StartFolder.record(searches.areGiven() ? given.forStudy() : given).resolve();
     resolved.notes().forEach(this::print);
     SettingNotes.ofEvaluation(resolved).forEach(this::print);
     ClusterClient client = cluster.clientOnceStarted();
@@ -197,6 +199,7 @@ final class SubmitCommand implements Callable<Integer> {
         config
             .sources()
             .forCluster()
+            .forStudy()
             .varying(searches.sourceOfVariants(), run.variant())
             .option("--run-id", "facts.study", name)
             .option("--run-id", "run.id", name.isEmpty() ? run.id() : name + "-" + run.id());

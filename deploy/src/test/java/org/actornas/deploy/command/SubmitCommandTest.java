@@ -148,6 +148,7 @@ class SubmitCommandTest {
 
     String text = JsonMapper.builder().build().readTree(submitted.get(3)).path("config").asText();
     ResolvedConfig last = new ConfigSources().text(text, "what was submitted").resolve();
+    assertThat(last.settings().recipeName()).contains("fixed");
     assertThat(last.settings().search().epochs()).isEqualTo(2);
     assertThat(last.assigned("nas.from-scratch.hidden-size")).isEqualTo("8");
     assertThat(last.settings().study().name()).isEqualTo("s");

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.languagemodel.recipe.RecipeName;
 import org.actornas.text.corpus.Reading;
 
@@ -39,8 +40,8 @@ final class ConfigLayers {
   /** Whether the file is the whole config.conf of a run. */
   boolean repeatsRun;
 
-  /** Whether the migration has changed that file, so that its unused keys are not the user's. */
-  boolean wasLifted;
+  /** Whether a run has recorded that file, so that its unused keys may be those of a release. */
+  boolean isRecorded;
 
   Config commandLine() {
     return options.withFallback(assignments);
@@ -55,7 +56,7 @@ final class ConfigLayers {
   /** Returns the sources, with the recipe and the way of reading that they imply. */
   private Config given() {
     Config given = commandLine().withFallback(file).withFallback(preset).withFallback(stored);
-    if (isStudy || !sharesCells(given)) {
+    if (isStudy || (forCluster && listsSearches(given)) || !sharesCells(given)) {
       given =
           given.withFallback(
               WrittenValue.plain(RecipeName.FIXED.label(), "reference.conf").atPath(RECIPE));
@@ -81,6 +82,13 @@ final class ConfigLayers {
     return NamedRecipe.KEY.read(keys).equals(Optional.of(OneStageKeys.NAME))
         ? demo.withFallback(OneStageKeys.ofDemo(keys))
         : demo;
+  }
+
+  /** Whether the keys describe a study, which a cluster then gets in place of one search. */
+  private boolean listsSearches(Config given) {
+    SettingsReader keys = Reference.reader(given, resolving);
+    return Stream.of(SearchKeys.STUDY_SEEDS, SearchKeys.STUDY_STRATEGIES, SearchKeys.STUDY_VARY)
+        .anyMatch(key -> key.read(keys).filter(list -> !list.isEmpty()).isPresent());
   }
 
   /** Whether the search trains the shared weights of a language model, as one-stage must. */

@@ -86,7 +86,7 @@ public final class ConfigSources {
                   "%s sets no key: it is empty or has only comments".formatted(path)));
         }
         rejectOtherRoots();
-        liftIfOfRun();
+        liftIfOfRun(path.toString());
       } catch (IOException e) {
         messages.report(option, FailureText.of(e));
       } catch (ConfigException e) {
@@ -140,13 +140,15 @@ public final class ConfigSources {
   }
 
   /** Lifts the file if it has every key of a search, as the config.conf of any release does. */
-  private void liftIfOfRun() {
+  private void liftIfOfRun(String name) {
     if (layers.file.isResolved()) {
       Config lifted = StoredConfig.lifted(layers.file);
       layers.repeatsRun =
           NodeKeys.without(Reference.VALUES).entrySet().stream()
               .allMatch(key -> lifted.hasPath(key.getKey()));
-      layers.wasLifted = layers.repeatsRun && !lifted.equals(layers.file);
+      layers.isRecorded =
+          layers.repeatsRun
+              && (name.endsWith(RunFile.CONFIG.fileName()) || !lifted.equals(layers.file));
       layers.file = layers.repeatsRun ? lifted : layers.file;
     }
   }
@@ -228,7 +230,7 @@ public final class ConfigSources {
    */
   public ConfigSources text(String hocon, String origin) {
     untrusted(hocon, origin, List.of("akka", "nas.cluster"));
-    liftIfOfRun();
+    liftIfOfRun(origin);
     return this;
   }
 

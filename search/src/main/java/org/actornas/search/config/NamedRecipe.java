@@ -123,7 +123,7 @@ final class NamedRecipe {
       ResolvedConfig config, ConfigLayers layers, boolean isNew, List<ConfigProblem> problems) {
     SearchConfig settings = config.settings();
     boolean repeatsRecipe =
-        layers.wasLifted && !ProgramDefaults.sets(layers.commandLine(), "nas." + KEY.path());
+        layers.isRecorded && !ProgramDefaults.sets(layers.commandLine(), "nas." + KEY.path());
     boolean isChosenNow = isNew && !repeatsRecipe;
     if (settings.text().isEmpty() || layers.readsOnlyText) {
       return config;

@@ -20,7 +20,7 @@ final class OneStageKeys {
   static final List<UnusedKeys> UNUSED =
       List.of(
           unused(
-              "The shared model is the trained one, so use the keys of from-scratch, such as from-scratch.hidden-size. --recipe fixed, bounded and parts have this key",
+              "Use the keys of from-scratch, such as from-scratch.hidden-size. --recipe fixed, bounded and parts have this key",
               "model",
               "regularization",
               "search.learning-rate"),

@@ -85,6 +85,17 @@ final class SearchKeys {
   private static final int MAX_LOG_FILES = 20;
 
   static final Key<StrategyName> STRATEGY = choice("run.strategy", StrategyName.class);
+  static final Setting<List<Long>> STUDY_SEEDS =
+      Key.texts("study.seeds", "a list of whole numbers", seed -> seed.matches("-?\\d{1,18}"))
+          .as(seeds -> seeds.stream().map(Long::valueOf).toList());
+  static final Key<List<String>> STUDY_STRATEGIES =
+      Key.texts("study.strategies", "a list of strategies", any -> true);
+  static final Key<List<String>> STUDY_VARY =
+      Key.texts(
+          "study.vary",
+          "a list such as [\"policy.temperature=1,5\"]",
+          entry -> entry.contains("="));
+
   static final Key<Reading.Tokens> TOKENS = choice("corpus.tokens", Reading.Tokens.class);
 
   static final Key<Path> WARM_START = file("run.warm-start");
@@ -373,14 +384,9 @@ final class SearchKeys {
               whole("study.retrain-epochs", 1),
               whole("study.retrain-minibatches", 1),
               whole("study.permutations", 1),
-              Key.texts(
-                      "study.seeds", "a list of whole numbers", seed -> seed.matches("-?\\d{1,18}"))
-                  .as(seeds -> seeds.stream().map(Long::valueOf).toList()),
-              Key.texts("study.strategies", "a list of strategies", any -> true),
-              Key.texts(
-                  "study.vary",
-                  "a list such as [\"policy.temperature=1,5\"]",
-                  entry -> entry.contains("=")),
+              STUDY_SEEDS,
+              STUDY_STRATEGIES,
+              STUDY_VARY,
               Key.text("facts.study", "the name of a study", any -> true),
               Key.texts("facts.varied", "a list of keys", any -> true)),
           WORKERS,

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -121,6 +122,19 @@ class AddedKeysTest {
             .accepted("nas { run.code = abc, weights.own-optimizers = false }", "stored");
 
     assertThat(accepted.resolve().settings().shipping().code()).isEqualTo("abc");
+  }
+
+  @Test
+  void a_lifted_configuration_can_be_repeated_after_it_was_written_again() throws Exception {
+    Path stored = StoredRuns.named("journal").folder().resolve("stored/finished/config.conf");
+    ResolvedConfig lifted = new ConfigSources().run(stored).resolve();
+    Path written = Files.writeString(folder.resolve("config.conf"), lifted.runText());
+
+    for (ConfigSources again :
+        List.of(new ConfigSources().file(written), new ConfigSources().repeating(lifted))) {
+      assertThat(again.resolve().settings().values())
+          .containsEntry("nas.from-scratch.adamw.team-momentum", "0.0");
+    }
   }
 
   @Test

@@ -54,6 +54,7 @@ class NamedRecipeTest {
     for (ConfigSources sources :
         List.of(
             new ConfigSources().forStudy(),
+            new ConfigSources().text("nas.study.seeds = [1, 2]", "my.conf").forCluster(),
             new ConfigSources().preset("paper"),
             new ConfigSources().preset("ptb-small"))) {
       assertThat(sources.resolve().settings().recipeName()).contains("fixed");
