@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.TestMachine;
+import org.actornas.search.Version;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +80,7 @@ class SupernetResultsTest {
     Files.writeString(folder.resolve("net.py"), PROGRAM);
     summary = run("won", "reward", "--set=search.retrained-cells=3");
     untrained = run("untrained", "perplexity", "--set=finals.budget=0");
-    server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
+    server = WebServer.start(folder, "127.0.0.1", 0, List.of(), Version.current());
   }
 
   @AfterAll

@@ -135,7 +135,7 @@ class KeptProgramTest {
   @Test
   void a_program_of_another_role_is_rejected() {
     try (Program program =
-        python("from actornas.channel import *; list(Channel('supernet'))", LONG, 1)) {
+        python("from actornas._runtime.channel import *; list(Channel('supernet'))", LONG, 1)) {
       assertThatThrownBy(() -> program.run("a", "{}"))
           .isInstanceOf(ProgramMissingException.class)
           .hasMessageContainingAll("role trials", "supernet");

@@ -85,7 +85,7 @@ class ClusterStoryTest {
                     .doesNotContain(" warn ", "akka.cluster"));
     Files.move(away, book);
     nas("fetch run --as-run");
-    assertThat(nas("train run --epochs 2")).contains("the training continues", "test");
+    assertThat(nas("train run --epochs 2")).contains("goes on from its weights", "test");
   }
 
   @Test

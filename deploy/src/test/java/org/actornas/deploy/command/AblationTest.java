@@ -113,9 +113,9 @@ class AblationTest {
 
   @Test
   void a_varied_key_without_effect_is_named() throws IOException {
-    Ended ended = study("idle", "--strategies random --vary search.time-weight=0,0.5");
+    Ended ended = study("idle", "--strategies random --vary corpus.documents=true,false");
 
-    assertThat(ended.err()).containsOnlyOnce("search.time-weight: no effect");
+    assertThat(ended.err()).containsOnlyOnce("corpus.documents: no effect");
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class AblationTest {
         "validate --strategy=example.Missing|3|there is no such class",
         "doctor --strategy=example.Missing|6|there is no such class",
         "validate --set=run.strategy-class=example.Missing --strategy=enas|0|is correct",
-        "validate --strategy=darts-mixture --set=constraints=[{name=microseconds_per_token,max=9}]|3|knows no time"
+        "validate --recipe=fixed --strategy=darts-mixture --set=constraints=[{name=microseconds_per_token,max=9}]|3|knows no time"
       })
   void a_strategy_is_checked_without_a_search(String line, int code, String words) {
     Ended ended = SmallSearch.plain((line + " --data=glosses").split(" "));

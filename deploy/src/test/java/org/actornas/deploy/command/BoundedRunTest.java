@@ -157,13 +157,15 @@ class BoundedRunTest {
   }
 
   @Test
-  void a_size_for_nas_train_lifts_the_bound() throws IOException {
+  void nas_train_takes_a_size_above_the_bound_with_the_recipe_fixed() throws IOException {
     Path run = SmallRuns.copy(shared.resolve("run"), folder.resolve("run"));
 
     nas(
         "train",
         run.toString(),
         "--epochs=1",
+        "--recipe=fixed",
+        "--parameters=0",
         "--set=from-scratch.hidden-size=20",
         "--run-id=next");
 

@@ -25,11 +25,15 @@ class PartsRunTest {
 
   @TempDir private Path home;
 
-  private static String nas(Object... arguments) {
+  private static SmallSearch.Ended ended(Object... arguments) {
     SmallSearch.Ended ended =
         SmallSearch.plain(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
     assertThat(ended.code()).as(ended.err()).isZero();
-    return ended.out().replaceAll("\\s+", " ");
+    return ended;
+  }
+
+  private static String nas(Object... arguments) {
+    return ended(arguments).out().replaceAll("\\s+", " ");
   }
 
   private String search(String text, String... options) throws IOException {
@@ -97,7 +101,7 @@ class PartsRunTest {
     assertThat(run.resolve("figures/table1.csv"))
         .content()
         .contains("around the cell,performance", ",,-0.064,,+0.004");
-    assertThat(nas("train", run, "--epochs=3"))
+    assertThat(ended("train", run, "--epochs=3").err())
         .containsPattern("further training of .*\\+ copying");
   }
 
@@ -165,6 +169,6 @@ class PartsRunTest {
         .contains("as a rival of the best final candidate");
     assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(run.resolve("best/yardstick/weights.npz"));
-    assertThat(nas("train", run, "--epochs=2")).contains("further training of lstm");
+    assertThat(ended("train", run, "--epochs=2").err()).contains("further training of lstm");
   }
 }

@@ -194,7 +194,8 @@ class RawTextCommandsTest {
         Files.writeString(folder.resolve("long.txt"), "a b c d e f g h i\n".repeat(400_000));
     Function<String, Integer> limit =
         option ->
-            ConfigFactory.parseString(nas("validate", "--data", text, option).out())
+            ConfigFactory.parseString(
+                    nas("validate", "--data", text, "--recipe=bounded", option).out())
                 .getInt("nas.corpus.max-scored-tokens");
 
     assertThat(limit.apply("--time=30s")).isBetween(20_000, 50_000);

@@ -42,7 +42,8 @@ class BaseModelRunTest {
             "finals.budget=1",
             "finals.minibatches=60",
             "finals.candidates=1",
-            "from-scratch.optimizer=adamw");
+            "from-scratch.optimizer=adamw",
+            "from-scratch.learning-rate.initial=20.0");
     double before = RunModel.read(first).value();
     Path best = RunFile.BEST.in(first);
     RecurrentCell cell =
