@@ -25,7 +25,7 @@ import torch
 from actornas._client.launcher import find
 from actornas._shrink import steps
 from actornas._shrink.request import Request
-from actornas._shrink.search import Search
+from actornas._shrink.search.launch import Search
 from actornas._supernet.recipe import Choices
 from published import distance_of, expected, repaired, tested
 from published_tasks import TASKS, Batch, Task

@@ -12,7 +12,7 @@ from ._runtime.randomness import rows, seed_all
 from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search
 from ._shrink.api import shrink
-from ._shrink.card import SavedModel
+from ._shrink.deliver.card import SavedModel
 from ._shrink.results import SmallerModel, SmallerModels
 from ._strategy.space import Result, Space
 from ._supernet.flop_counter import flops

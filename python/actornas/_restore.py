@@ -31,7 +31,7 @@ def restore(
     from ._choices import files
     from ._job import front, unfinished
     from ._job.copies import unwrapped
-    from ._shrink import restoring
+    from ._shrink.modules import restoring
 
     run = unfinished.newest_copy(Path(run))
     if latest := unfinished.folder_of(Path(run), bound):

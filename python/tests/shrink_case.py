@@ -5,11 +5,12 @@ from unittest import mock
 
 import actornas
 import torch
-from actornas._shrink import preparation, steps
-from actornas._shrink.network import Network
-from actornas._shrink.original import Original
+from actornas._shrink import steps
 from actornas._shrink.plan import Plan
 from actornas._shrink.request import Request
+from actornas._shrink.trace import preparation
+from actornas._shrink.trace.network import Network
+from actornas._shrink.trace.original import Original
 from torch import nn
 from torch.nn import functional as F
 

@@ -12,7 +12,8 @@ import actornas
 import shrink_models
 import torch
 from actornas._job.launch import Launch
-from actornas._shrink import export, quality
+from actornas._shrink.deliver import export
+from actornas._shrink.search import quality
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
@@ -42,7 +43,7 @@ class SlowShrinkTest(SearchCase):
         self.assertLess(models[0].numbers["loss"], models.original["loss"] / 2)
         self.assertEqual(models[0].load()(data["input_ids"]).logits.shape, (48, 9, 20))
 
-    @mock.patch("actornas._shrink.latency.Timer._seconds_of_steps", steady_steps)
+    @mock.patch("actornas._shrink.search.latency.Timer._seconds_of_steps", steady_steps)
     def test_a_bound_on_latency_gives_a_smaller_model(self):
         model, loss, (images, labels) = shrink_models.resnet()
         train, valid = (DataLoader(TensorDataset(images[rows], labels[rows]), 8) for rows in (slice(40), slice(40, 48)))
@@ -53,19 +54,19 @@ class SlowShrinkTest(SearchCase):
             return [flops(module, *call.args, **call.kwargs) / 1e9 + whole / 2 for module in modules]
 
         whole = flops(model, images[:8]) / 1e9
-        with mock.patch("actornas._shrink.export.latencies", latencies):
+        with mock.patch("actornas._shrink.deliver.export.latencies", latencies):
             models = shrink(model, loss=loss, train=train, valid=valid, latency=0.7, minibatches=10, learning_rate=1e-3)
 
         self.assertLessEqual(models[0].numbers["latency_share"], 0.7)
         self.assertLessEqual(models[0].numbers["flops_share"], 0.55)
         self.assertEqual(models[0].load()(images).shape, (48, 5))
 
-    @mock.patch("actornas._shrink.latency.Timer._seconds_of_steps", steady_steps)
+    @mock.patch("actornas._shrink.search.latency.Timer._seconds_of_steps", steady_steps)
     def test_a_bound_on_latency_is_met_if_time_follows_the_flops(self):
         def latencies(modules, call, _):
             return [flops(module, *call.args, **call.kwargs) / 1e9 for module in modules]
 
-        with mock.patch("actornas._shrink.export.latencies", latencies):
+        with mock.patch("actornas._shrink.deliver.export.latencies", latencies):
             models = shrink(trained(), latency=0.5, minibatches=10, learning_rate=1e-3)
 
         self.assertLessEqual(models[0].numbers["latency_share"], 0.5)
@@ -93,7 +94,7 @@ class SlowShrinkTest(SearchCase):
 
     # On some processors, the last bits of a remembered output depend on the batch in which the teacher first saw its
     # row.
-    @mock.patch("actornas._shrink.distillation._CACHED_BYTES", 0)
+    @mock.patch("actornas._shrink.distil.distillation._CACHED_BYTES", 0)
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():
             self.wait_until(

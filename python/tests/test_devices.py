@@ -13,7 +13,7 @@ from actornas._choices import files
 from actornas._choices.space import ModelSpace
 from actornas._job import launch
 from actornas._job.copies import own_generators
-from actornas._shrink import export
+from actornas._shrink.deliver import export
 from actornas._supernet.flop_counter import counted
 from actornas.nn import LayerChoice
 from test_choices import prepared

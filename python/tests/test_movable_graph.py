@@ -10,7 +10,7 @@ import torch
 import transformers
 from actornas._choices import files
 from actornas._job.calls import Call
-from actornas._shrink import export
+from actornas._shrink.deliver import export
 from shrink_case import Custom, custom
 from torch import nn
 from torch.export.passes import move_to_device_pass

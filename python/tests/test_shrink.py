@@ -13,9 +13,9 @@ import actornas
 import torch
 from actornas._client.launcher import call
 from actornas._job.arguments import seconds
-from actornas._shrink.original import Original
 from actornas._shrink.plan import Plan
 from actornas._shrink.request import Request
+from actornas._shrink.trace.original import Original
 from search_case import SearchCase
 from shrink_case import X, Y, shrink, trained
 from torch.nn import functional as F
@@ -77,7 +77,7 @@ class ShrinkTest(SearchCase):
 
 
 class ArgumentsTest(unittest.TestCase):
-    @mock.patch("actornas._shrink.original._HELD_FLOPS_PER_SECOND", 5000)
+    @mock.patch("actornas._shrink.trace.original._HELD_FLOPS_PER_SECOND", 5000)
     def test_a_slow_machine_accepts_the_time_that_it_has_suggested(self):
         model = trained()
 

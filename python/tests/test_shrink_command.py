@@ -27,7 +27,8 @@ import torch
 import transformers
 from actornas import ConfigurationError
 from actornas._client.launcher import find
-from actornas._shrink import command, destination, packages
+from actornas._shrink import command, packages
+from actornas._shrink.deliver import destination
 from actornas._shrink.libraries.source import Source
 from PIL import Image
 from sentence_transformers import SentenceTransformer

@@ -7,12 +7,12 @@ import actornas
 import shrink_models
 import torch
 from actornas._job.calls import Call
-from actornas._shrink import export
-from actornas._shrink.designs import Designs
-from actornas._shrink.distance import floats_in
-from actornas._shrink.distillation import Teacher
-from actornas._shrink.elastic import Shape
-from actornas._shrink.network import Network
+from actornas._shrink.deliver import export
+from actornas._shrink.distil.distance import floats_in
+from actornas._shrink.distil.distillation import Teacher
+from actornas._shrink.search.designs import Designs
+from actornas._shrink.trace.elastic import Shape
+from actornas._shrink.trace.network import Network
 from shrink_case import Custom, custom, prepare, student
 from shrink_models import classify
 from torch import nn

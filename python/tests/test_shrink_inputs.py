@@ -11,9 +11,9 @@ import numpy
 import test_shrink_modules
 import torch
 from actornas._job.calls import Call
-from actornas._shrink import export
-from actornas._shrink.designs import Designs
-from actornas._shrink.distillation import Teacher
+from actornas._shrink.deliver import export
+from actornas._shrink.distil.distillation import Teacher
+from actornas._shrink.search.designs import Designs
 from search_case import SearchCase
 from shrink_case import Custom, X, custom, prepare, shrink, write
 from torch import nn

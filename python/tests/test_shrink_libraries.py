@@ -13,10 +13,11 @@ import actornas
 import library_models as tiny
 import torch
 import transformers
-from actornas._shrink import libraries, remarks
-from actornas._shrink.elastic import Shape
+from actornas._shrink import libraries
+from actornas._shrink.deliver import remarks
 from actornas._shrink.libraries import unequal_layers
 from actornas._shrink.request import Request
+from actornas._shrink.trace.elastic import Shape
 from sentence_transformers import SentenceTransformer
 from shrink_case import prepare, write
 from torch import nn

@@ -11,9 +11,9 @@ import shrink_models
 import torch
 import transformers
 from actornas._job.outputs import outputs
-from actornas._shrink.data import without_repeats
-from actornas._shrink.network import Network
-from actornas._shrink.restoring import write_unused
+from actornas._shrink.modules.restoring import write_unused
+from actornas._shrink.split.data import without_repeats
+from actornas._shrink.trace.network import Network
 from shrink_case import Custom, custom, prepare, write
 from shrink_models import classify
 from torch import nn

@@ -11,12 +11,12 @@ import actornas
 import shrink_models
 import torch
 import transformers
-from actornas._shrink.data import Rows
-from actornas._shrink.distance import Comparison, Output
-from actornas._shrink.distillation import Part
-from actornas._shrink.elastic import Shape
-from actornas._shrink.padding import Masks, Padding
-from actornas._shrink.repair import Repair
+from actornas._shrink.distil.distance import Comparison, Output
+from actornas._shrink.distil.distillation import Part
+from actornas._shrink.repair.least_squares import Repair
+from actornas._shrink.split.data import Rows
+from actornas._shrink.trace.elastic import Shape
+from actornas._shrink.trace.padding import Masks, Padding
 from search_case import SearchCase
 from shrink_case import Custom, X, prepare, student, trained, write
 from torch import nn
@@ -153,7 +153,7 @@ class DistanceTest(unittest.TestCase):
 
     def test_linear_layers_leave_out_the_padding_only_if_no_number_changes(self):
         model, loss, data = shrink_models.llama()  # its labels count at the padded positions too
-        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+        with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
             rules = [prepare(*task).job.padding for task in ((model, loss, data), unlabelled(shrink_models.llama))]
 
         self.assertEqual([rule.is_skipped for rule in rules], [False, True])
@@ -208,7 +208,7 @@ class UnusualCallsTest(unittest.TestCase):
         def evaluate(model, x):
             return {"ratio": model(x).sum() * (1 / (len(x) // 8))}
 
-        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+        with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
             self.assertIn("ratio", prepare(trained(), None, X[:32], evaluate=evaluate).quality)
 
     def test_a_loss_may_call_the_model_twice_but_outputs_may_not(self):
@@ -234,7 +234,7 @@ class UnusualCallsTest(unittest.TestCase):
 
         model = Custom(forward, nn.Embedding(9, 8), nn.Linear(8, 16), nn.Linear(16, 3))
         ids = torch.randint(1, 9, (64, 8)) * (torch.arange(8) < torch.randint(2, 8, (64, 1)))
-        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+        with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
             prepared = prepare(model, None, ids, mask=lambda batch: batch)
         job, square = prepared.job, ids[:8]
 

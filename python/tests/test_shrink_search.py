@@ -7,10 +7,12 @@ from unittest import mock
 
 import actornas
 import torch
-from actornas._shrink import quality, repair, steps
-from actornas._shrink.elastic import Shape
-from actornas._shrink.network import Network
+from actornas._shrink import steps
 from actornas._shrink.plan import Plan
+from actornas._shrink.repair import least_squares as repair
+from actornas._shrink.search import quality
+from actornas._shrink.trace.elastic import Shape
+from actornas._shrink.trace.network import Network
 from search_case import SearchCase
 from shrink_case import X, Y, prepare, shrink, steady_steps, trained
 from torch import nn
@@ -84,9 +86,9 @@ def timed_by_layers(modules, call, _):
     ]
 
 
-@mock.patch("actornas._shrink.latency.Timer._seconds_of_steps", steady_steps)
+@mock.patch("actornas._shrink.search.latency.Timer._seconds_of_steps", steady_steps)
 class LatencyTest(SearchCase):
-    @mock.patch("actornas._shrink.export.latencies", timed_by_layers)
+    @mock.patch("actornas._shrink.deliver.export.latencies", timed_by_layers)
     def test_the_fixed_time_of_blocks_makes_the_model_skip_one(self):
         [small] = shrink(trained(), latency=0.33, minibatches=10, learning_rate=1e-3)
 
@@ -99,7 +101,7 @@ class LatencyTest(SearchCase):
             return [time + 4000 * (module[-1].in_features > 16) for time, module in zip(times, modules)]
 
         prepared = prepared_toy(bounds=(0.6,), measure="latency")
-        with mock.patch("actornas._shrink.export.latencies", latencies):
+        with mock.patch("actornas._shrink.deliver.export.latencies", latencies):
             prepared.timer.fit_times()
             starts, _ = steps.try_designs(prepared, Plan(prepared.original))
             shares = prepared.timer._shares(map(prepared.job.space.shape, starts[0.6].values()))

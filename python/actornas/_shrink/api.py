@@ -14,9 +14,9 @@ from .._client.launcher import ConfigurationError, find
 from .._job import arguments
 from .._supernet.split import Batch
 from . import packages
-from .quality import RUNGS
 from .request import ONNX_RUNTIME, PYTORCH, Request
 from .results import SmallerModels
+from .search.quality import RUNGS
 from .user_types import Model, Result, Row
 
 # A call that gives no share plans with this size until it has measured.

@@ -21,7 +21,8 @@ from .._client import status_line, submitting
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.wording import relative
 from .._job import arguments, screen
-from . import api, destination, packages
+from . import api, packages
+from .deliver import destination
 from .packages import UnfitMachineError
 from .request import Request
 from .user_types import Row
@@ -206,7 +207,7 @@ def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], 
         )
     rows, given = options[kind], dict(published.arguments)
     if kind == PICTURES:
-        from . import pictures
+        from .split import pictures
 
         rows = pictures.rows(rows, travels=bool(options["core"]))
         given["collate"] = functools.partial(pictures.collate, given["collate"])

@@ -12,10 +12,10 @@ from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.server import Server
 from .._supernet.split import Split
-from .distillation import Part
-from .network import Network
-from .server import ShrinkServer
+from .distil.distillation import Part
+from .search.server import ShrinkServer
 from .setup import Setup
+from .trace.network import Network
 
 
 class Job(Setup):

@@ -11,9 +11,9 @@ from time import monotonic
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._supernet.split import Batch
-from .original import Original
-from .preparation import Prepared
 from .request import Request
+from .trace.original import Original
+from .trace.preparation import Prepared
 
 # What starting, tracing, checking and delivering take on one core: at least, for each module, and for each weight.
 _FIXED_SECONDS, _SECONDS_PER_MODULE, _SECONDS_PER_WEIGHT = 8, 0.06, 2.5e-7

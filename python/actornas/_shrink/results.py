@@ -13,8 +13,8 @@ from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import front, screen, table
 from .._job.folder import LAYERS
-from . import quality
-from .card import SavedModel
+from .deliver.card import SavedModel
+from .search import quality
 
 
 class SmallerModel:

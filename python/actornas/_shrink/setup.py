@@ -19,15 +19,15 @@ from .._job.task import Data, Task, optimizer
 from .._runtime.tensor_bytes import bytes_of
 from .._supernet.recipe import Choices
 from .._supernet.weights_file import FILE, write_weights
-from . import blueprints
-from .distance import Comparison
-from .distillation import Goal
-from .elastic import Shape
-from .network import Network
-from .padding import Padding
-from .repair import Known, Repair
-from .search_space import SIZE, Space
-from .tracing import Program
+from .distil.distance import Comparison
+from .distil.distillation import Goal
+from .modules import blueprints
+from .repair.least_squares import Known, Repair
+from .search.space import SIZE, Space
+from .trace.elastic import Shape
+from .trace.network import Network
+from .trace.padding import Padding
+from .trace.tracing import Program
 
 BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""

@@ -12,20 +12,24 @@ from .._client.status_line import step
 from .._job.copies import return_memory
 from .._supernet.recipe import Choices
 from .._supernet.split import Batch
-from . import amounts, delivery, libraries, quality, remarks, repair
-from .calibration import Calibration
-from .data import without_repeats
-from .designs import Designs
-from .distance import DISTANCE
-from .distillation import Part, Teacher
-from .network import Network
-from .original import Original
+from . import libraries
+from .deliver import delivery, remarks
+from .distil.distance import DISTANCE
+from .distil.distillation import Part, Teacher
 from .plan import Plan
-from .preparation import Prepared, prepare
+from .repair import least_squares as repair
+from .repair.calibration import Calibration
 from .request import Request
 from .results import SmallerModels
-from .search import Search
-from .search_space import Space
+from .search import quality
+from .search.designs import Designs
+from .search.launch import Search
+from .search.space import Space
+from .split.data import without_repeats
+from .trace import amounts
+from .trace.network import Network
+from .trace.original import Original
+from .trace.preparation import Prepared, prepare
 from .user_types import Result
 
 _BATCHES_WITH_GRADIENTS = 12

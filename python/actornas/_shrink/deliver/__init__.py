@@ -1,0 +1,1 @@
+"""Writes the models, loads them as their user will, and measures them."""

@@ -1,0 +1,1 @@
+"""Trains a smaller model on the original, and measures its distance."""

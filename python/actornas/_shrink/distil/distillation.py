@@ -1,0 +1,299 @@
+"""Trains a smaller model to do what the original does, and measures how well it does so."""
+
+from __future__ import annotations
+
+import dataclasses
+import hashlib
+import math
+import operator
+import statistics
+from collections.abc import Callable, Collection, Mapping
+from typing import Any
+
+import torch
+
+from ..._job.calls import Call
+from ..._job.scoring import Scorer
+from ..._job.task import Task
+from ..._runtime.tensor_bytes import bytes_of
+from ..._supernet import split
+from ..._supernet.split import Batch
+from ..._supernet.totals import Numbers
+from ..split.data import widened
+from ..trace.mappings import plain_call
+from ..trace.network import Network
+from ..trace.padding import Masks, Padding
+from ..trace.tracing import Program, Step
+from ..user_types import Leaf, Result
+from .distance import DISTANCE, Comparison, mean_of
+
+_WARM_UP = 10
+_CACHED_BYTES = 1 << 28
+# With a loss, the streams guide only the first steps. Later ones can use the outputs that the teacher remembers.
+_STEPS_WITH_STREAMS = 300
+# A few rows make up most of the distance of logits. The streams keep the gradient steady.
+_STREAMS_BESIDE_LOGITS = 10
+
+
+@dataclasses.dataclass(frozen=True)
+class Goal:
+    """What a smaller model should do.
+
+    Attributes:
+        task: without a loss of the user's, its `loss` only calls the model.
+    """
+
+    task: Task
+    comparison: Comparison
+    padding: Padding = dataclasses.field(default_factory=Padding)
+    has_loss: bool = True
+
+    def weight_of_streams(self, done: int) -> float:
+        if self.has_loss:
+            return max(0, 1 - done / _STEPS_WITH_STREAMS)
+        return 1 if self.comparison.has_vectors else _STREAMS_BESIDE_LOGITS
+
+
+@dataclasses.dataclass(frozen=True)
+class Pass:
+    """One call of a network.
+
+    Attributes:
+        streams: the residual sums that were asked for, as [positions, channels].
+    """
+
+    call: Call
+    masks: Masks
+    leaves: list[Leaf]
+    streams: dict[str, torch.Tensor]
+
+
+def run(network: Network, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
+    streams = {}
+
+    def watch(step: Step, values: Mapping[str, Any]) -> None:
+        if step.name in sums:
+            streams[step.name] = masks.positions(step.name, values[step.name])
+
+    return Pass(call, masks, network.run(network.whole, call, True, masks, watch if sums else None), streams)
+
+
+class _StandIn(torch.nn.Module):
+    """Has the attributes of a network, so that the user's functions take it for the model."""
+
+    def __init__(self, network: Network) -> None:
+        super().__init__()
+        self.network = network
+        self.training = network.training
+
+    def __getattr__(self, name: str) -> Any:
+        network = self._modules["network"]
+        return network if name == "network" else getattr(network, name)
+
+    def train(self, mode: bool = True) -> _StandIn:
+        return self
+
+
+class Part(_StandIn):
+    """Runs a network on one batch, and remembers its passes."""
+
+    def __init__(self, network: Network, padding: Padding, batch: Batch, sums: Collection[str] = ()) -> None:
+        super().__init__(network)
+        self._padding, self._batch, self._sums = padding, batch, sums
+        self.passes: list[Pass] = []
+
+    def forward(self, *args: Any, **kwargs: Any) -> Result:
+        call = plain_call(args, kwargs)
+        for earlier in self.passes:  # loss and evaluate need only one pass
+            if earlier.call.form() == call.form() and all(
+                a is b for a, b in zip(earlier.call.tensors(), call.tensors())
+            ):
+                return self.network.result(earlier.leaves)
+        masks = self._padding.masks(call, self._batch)
+        if self.passes:  # a further call may have other inputs than the batch's masks describe
+            masks.are_skipped = False
+        made = run(self.network, _for(self.network, call), masks, () if self.passes else self._sums)
+        self.passes.append(dataclasses.replace(made, call=call))
+        return self.network.result(made.leaves)
+
+
+def _for(network: Network, call: Call) -> Call:
+    """The user's functions may give the inputs the 16 bits that the original has had."""
+    return call.each(widened) if network.widens else call
+
+
+class _Answer(_StandIn):
+    """Answers the first call with a known result, and computes that of any further one."""
+
+    def __init__(self, network: Network, leaves: list[Leaf]) -> None:
+        super().__init__(network)
+        self._known = [leaves]
+
+    def forward(self, *args: Any, **kwargs: Any) -> Result:
+        network, call = self.network, _for(self.network, plain_call(args, kwargs))
+        return network.result(self._known.pop() if self._known else network.run(network.whole, call, True))
+
+
+class Teacher:
+    """The whole program. On a CPU it can remember its output for each row, because it is slower than its students."""
+
+    def __init__(self, program: Program, goal: Goal, device: torch.device) -> None:
+        self.network = Network.sharing(program, device)
+        self.goal = goal
+        self._rows: dict[bytes, list[torch.Tensor]] = {}
+        self._latest: list[Leaf] = []
+        self._bytes = 0
+        # Unpacking pads a row to the longest one of its batch.
+        self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
+
+    def step(self, student: Part, batch: Batch, optimizer: torch.optim.Optimizer) -> Result:
+        """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""
+        goal, done = self.goal, steps_of(optimizer)
+        loss = goal.task.loss(student, batch)
+        if goal.task.distill and goal.comparison.outputs:
+            own = student.passes[0]
+            with torch.no_grad():
+                if own.streams or not goal.has_loss:
+                    original = run(self.network, _for(self.network, own.call), own.masks, own.streams)
+                else:
+                    original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
+                target = self.outputs(original.leaves, batch)
+            distance = goal.comparison.distance(self.outputs(own.leaves, batch), target, own.masks)
+            if distance is not None:
+                distance = distance + goal.weight_of_streams(done) * _stream_error(own.streams, original.streams)
+                loss = (loss + distance) / 2 if goal.has_loss else distance
+            elif not goal.has_loss:  # the batch has only padding
+                return 0.0
+        loss.backward()
+        for group in optimizer.param_groups:
+            group["lr"] *= min(1, (done + 1) / _WARM_UP)
+        optimizer.step()
+        return loss.detach()
+
+    def outputs(self, leaves: list[Leaf], batch: Batch) -> Result:
+        """Returns what the comparison reads of a result."""
+        read = self.goal.comparison.read
+        return read(_Answer(self.network, leaves), batch) if read else self.network.result(leaves)
+
+    def probe(self, batch: Batch, masks: Masks, leaves: list[Leaf]) -> Result:
+        """Returns a number whose gradient shows what affects the outputs that matter, or else the user's loss."""
+        if self.goal.comparison.outputs:
+            return self.goal.comparison.probe(self.outputs(leaves, batch), masks)
+        return self.goal.task.loss(_Answer(self.network, leaves), batch)
+
+    @torch.no_grad()
+    def leaves(self, call: Call, masks: Masks) -> list[Leaf]:
+        """Returns the original's result.
+
+        If it is remembered, a single number such as a loss is that of another batch.
+        """
+        call = _for(self.network, call)
+        inputs = call.tensors()
+        has_rows = all(tensor.is_cpu and tensor.dim() and len(tensor) == len(inputs[0]) for tensor in inputs)
+        keys = _keys(inputs) if has_rows and self._may_remember else []
+        if keys and all(key in self._rows for key in keys):
+            known = map(torch.stack, zip(*(self._rows[key] for key in keys)))
+            return [next(known) if leaf is ... else leaf for leaf in self._latest]
+        leaves = self.network.run(self.network.whole, call, True, masks)
+        if len(keys) > 1 and not self._rows:  # a single row cannot show that
+            self._may_remember = self._has_own_rows(call)
+        if len(keys) > 1 and self._may_remember and self._bytes < _CACHED_BYTES:
+            columns = _columns(leaves)
+            self._latest = [... if any(leaf is column for column in columns) else leaf for leaf in leaves]
+            self._rows.update(zip(keys, map(list, zip(*columns))))
+            self._bytes += sum(column.nbytes + 1000 * len(keys) for column in columns)
+        return leaves
+
+    def _has_own_rows(self, call: Call) -> bool:
+        """Whether each row of the result depends only on that row of the inputs, and not on its place."""
+        rows = min(4, len(call.tensors()[0]))
+        order = list(range(rows - 1, rows // 2 - 1, -1))
+        try:
+            some, shuffled = (
+                _columns(self.network.run(self.network.whole, call.each(operator.itemgetter(own)), True))
+                for own in (list(range(rows)), order)
+            )
+        except RuntimeError:  # the first dimension has a fixed size, so it has no rows
+            return False
+        return bool(some) and all(
+            len(column) == rows
+            and column[order].shape == other.shape
+            and torch.allclose(column[order], other, 1e-3, 1e-3)
+            for column, other in zip(some, shuffled)
+        )
+
+
+def typical_size(program: Program) -> float:
+    """Returns the median over the matrices and kernels of their root mean square."""
+    weights = (tensor for name, tensor in program.tensors.items() if name in program.parameters and tensor.dim() > 1)
+    return (
+        statistics.median([float(weight.norm()) / math.sqrt(weight.numel() or 1) for weight in weights] or [1]) or 1.0
+    )
+
+
+def steps_of(optimizer: torch.optim.Optimizer) -> int:
+    return next((int(state["step"]) for state in optimizer.state.values() if "step" in state), 0)
+
+
+def _columns(leaves: list[Leaf]) -> list[torch.Tensor]:
+    return [leaf for leaf in leaves if torch.is_tensor(leaf) and leaf.dim()]
+
+
+def _stream_error(own: Mapping[str, torch.Tensor], original: Mapping[str, torch.Tensor]) -> torch.Tensor | float:
+    """Returns the squared error of the streams, relative to each position's variance. A few are far larger than all."""
+    errors = [
+        ((own[name] - target).square().mean(1) / _spread(target)).mean()
+        for name, target in original.items()
+        if len(target)
+    ]
+    return sum(errors) / len(errors) if errors else 0
+
+
+def _spread(stream: torch.Tensor) -> torch.Tensor:
+    spread = (
+        (stream - stream[:: len(stream) // 32 + 1].median(0).values if len(stream) > 1 else stream).square().mean(1)
+    )
+    return torch.maximum(spread, spread.median()) + 1e-12
+
+
+def _keys(inputs: list[torch.Tensor]) -> list[bytes]:
+    digests = [hashlib.sha1(repr([tensor.shape[1:] for tensor in inputs]).encode(), usedforsecurity=False)]
+    digests += [digests[0].copy() for _ in range(len(inputs[0]) - 1)]
+    for tensor in inputs:
+        data = bytes_of(tensor)
+        length = len(data) // len(digests)
+        for row, digest in enumerate(digests):
+            digest.update(data[row * length : (row + 1) * length])
+    return [digest.digest() for digest in digests]
+
+
+class Judge(Scorer):
+    """Adds to the user's numbers how close a Part is to the original. Without a loss, the distance is the loss."""
+
+    def __init__(self, teacher: Teacher, progress: Callable[[], object] = lambda: None) -> None:
+        super().__init__(dataclasses.replace(teacher.goal.task, loss=self._loss), progress)
+        self._teacher = teacher
+        self._batches: list[dict[str, tuple[float, int]]] | None = None
+
+    def _loss(self, student: Part, batch: Batch) -> torch.Tensor | float:
+        teacher, goal = self._teacher, self._teacher.goal
+        loss = goal.task.loss(student, batch)
+        if self._batches is not None and goal.comparison.outputs:  # or else the batch only gives statistics
+            own = student.passes[0]
+            pair = (teacher.outputs(leaves, batch) for leaves in (own.leaves, teacher.leaves(own.call, own.masks)))
+            self._batches.append(goal.comparison.numbers(next(pair), next(pair), own.masks))
+        return loss if goal.has_loss else 0.0
+
+    def numbers(
+        self, score: Callable[[Batch], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
+    ) -> Numbers:
+        batches: list[dict[str, tuple[float, int]]] = []
+        self._batches = batches
+        try:
+            numbers = super().numbers(score, data, jobs, only_loss)
+        finally:
+            self._batches = None
+        own = mean_of(batches[-len(jobs) :])  # a replay that fails reads them twice
+        if not self._teacher.goal.has_loss:
+            numbers["loss"] = own.get(DISTANCE)
+        return numbers | {name: value for name, value in own.items() if name not in numbers}

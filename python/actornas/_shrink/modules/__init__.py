@@ -1,0 +1,1 @@
+"""Builds an architecture as a module of the user's class."""

@@ -1,0 +1,1 @@
+"""Calibrates, and fits the weights of any architecture by least squares."""

@@ -1,0 +1,1 @@
+"""Chooses the architectures, and lets the workers try and train them."""

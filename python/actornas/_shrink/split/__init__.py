@@ -1,0 +1,1 @@
+"""Reads the rows, and holds some out."""

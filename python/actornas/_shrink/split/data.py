@@ -1,0 +1,163 @@
+"""The user's data as shrink() reads it: in batches that suit the model, in 32 bits, and with rows for validation."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import math
+from collections import UserDict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import torch
+
+from ..._job.task import Data
+from ..._runtime.randomness import rows
+from ..._supernet.split import Batch, Job, RowKey, Split, like, parts_of
+from ..._supernet.torch_tensors import COARSE
+
+_MOST_HIDDEN_BATCHES = 8
+# No run has this seed. With its own, the held-out rows would be its first minibatches.
+_SEED = -(2**63) - 1
+
+
+def widened(value: Any) -> Any:
+    """Returns a tensor or a batch with 32 bits in the place of 16."""
+    if torch.is_tensor(value):
+        return value.float() if value.dtype in COARSE else value
+    if isinstance(value, (tuple, list)):
+        return getattr(value, "_make", type(value))([*map(widened, value)])
+    parts = parts_of(value) or []
+    changed = [*map(widened, parts)]
+    if all(part is other for part, other in zip(parts, changed)):
+        return value
+    if isinstance(value, UserDict):  # the batches of transformers have their keys as attributes too
+        return type(value)(dict(zip(value, changed)))
+    return like(value, changed)
+
+
+def without_repeats(parts: dict[str, Any]) -> dict[str, Any]:
+    """Drops the repeated texts or pairs of a `train` of which a part validates. They would be in both parts."""
+    train = parts["train"]
+    if "valid" in parts or not isinstance(train, list):
+        return parts
+    keys = [tuple(row) if isinstance(row, (list, tuple)) else (row,) for row in train]
+    if not all(isinstance(text, str) for key in keys for text in key):
+        return parts
+    return {**parts, "train": list(dict(zip(keys, train)).values())}
+
+
+@dataclasses.dataclass
+class Rows(Data):
+    """Data of which a part of `train` may validate.
+
+    Attributes:
+        held_out: the rows of `train` that form `valid`.
+        most: for some splits, the most rows that the model reads at once.
+        widens: whether floats of 16 bits get 32.
+    """
+
+    held_out: int = 0
+    most: Mapping[str, int] = dataclasses.field(default_factory=dict)
+    widens: bool = False
+
+    def splits(self) -> dict[str, Split]:
+        given = super().splits()
+        found: dict[str, Split] = {
+            name: _Reading(split, self.most.get(name), self.widens) for name, split in given.items()
+        }
+        if self.held_out:
+            train = given["train"]
+            size = min(len(train.rows_of(0, 0, self.batch_size)), self.most.get("valid", train.size))
+            if getattr(self.parts["train"], "batch_size", 1) is None:  # its sampler knows which rows fit together
+                batches = train._all_rows(self.batch_size)
+                order = rows(_SEED, 0, len(batches), math.ceil(self.held_out * len(batches) / train.size))
+                held = [piece for place in order for piece in _chunks(batches[place], size)]
+            else:
+                numbers = list(dict.fromkeys(train.numbers()))
+                held = _chunks([numbers[place] for place in rows(_SEED, 0, len(numbers), self.held_out)], size)
+            found["valid"] = _HeldOut(train, self.widens, held)
+            found["train"] = _Reading(train, self.most.get("train"), self.widens, frozenset(found["valid"].numbers()))
+        return {name: found[name] for name in ("train", "valid", "test") if name in found}
+
+
+class _Reading(Split):
+    """Reads another split without some of its rows, and in smaller batches."""
+
+    def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[RowKey] = frozenset()) -> None:
+        self.data, self.size, self.is_loader = whole.data, whole.size - len(hidden), whole.is_loader
+        self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
+        self.has_groups = whole.has_groups
+        self._known_pieces: dict[int, int] = {}
+
+    @functools.cached_property
+    def _numbers(self) -> Sequence[RowKey]:
+        numbers = self._whole.numbers()
+        return [number for number in numbers if number not in self._hidden] if self._hidden else numbers
+
+    def numbers(self) -> Sequence[RowKey]:
+        return self._numbers
+
+    def take(self, chosen: list[int]) -> Batch:
+        batch = self._whole.take(chosen)
+        return widened(batch) if self._widens else batch
+
+    def fingerprint(self) -> str:
+        return self._whole.fingerprint()
+
+    def _pieces(self, batch_size: int) -> int:
+        """Returns the parts into which a minibatch is divided. A loader would sample its first pass at each call."""
+        if self._most and batch_size not in self._known_pieces:
+            self._known_pieces[batch_size] = math.ceil(len(self._whole.rows_of(0, 0, batch_size)) / self._most)
+        return self._known_pieces.get(batch_size, 1)
+
+    def batches_per_pass(self, batch_size: int) -> int:
+        return self._whole.batches_per_pass(batch_size) * self._pieces(batch_size)
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
+        pieces = self._pieces(batch_size)
+        for later in range(_MOST_HIDDEN_BATCHES):
+            batch = self._whole.rows_of(seed, step // pieces + later, batch_size)
+            if batch := [number for number in batch if number not in self._hidden] if self._hidden else batch:
+                return batch[step % pieces :: pieces] or batch[:1]
+        return [self._numbers[step % len(self._numbers)]]
+
+    def _all_rows(self, batch_size: int) -> list[list[RowKey]]:
+        batches = (
+            [number for number in batch if number not in self._hidden] for batch in self._whole._all_rows(batch_size)
+        )
+        return [piece for batch in batches for piece in _chunks(batch, self._most or len(batch) or 1)]
+
+    def _read(self, jobs: list[Job]) -> Iterator[Batch]:
+        batches = self._whole._read(jobs)
+        return map(widened, batches) if self._widens else batches
+
+
+class _HeldOut(_Reading):
+    """Some batches of `train`."""
+
+    def __init__(self, train: Split, widens: bool, batches: list[list[RowKey]]) -> None:
+        super().__init__(train, None, widens)
+        self._numbers, self._batches = [number for batch in batches for number in batch], batches
+        self.size = len(self._numbers)
+
+    def fingerprint(self) -> str:
+        return "a part of train"
+
+    def batches_per_pass(self, batch_size: int) -> int:
+        return len(self._batches)
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
+        return self._batches[step % len(self._batches)]
+
+    def _all_rows(self, batch_size: int) -> list[list[RowKey]]:
+        return self._batches
+
+
+def spread(jobs: list[Job], count: int) -> list[Job]:
+    """Returns some batches from all over a split, which may be sorted."""
+    return jobs[:: max(1, len(jobs) // count)][:count]
+
+
+def _chunks(numbers: list[RowKey], size: int) -> list[list[RowKey]]:
+    return [numbers[start : start + size] for start in range(0, len(numbers), size)]
