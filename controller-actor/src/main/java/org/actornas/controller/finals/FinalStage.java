@@ -40,6 +40,9 @@ public final class FinalStage implements Stage {
   /** Marks the settings of a search's identity that are fixed only during this stage. */
   public static final String SETTING = "the finals' ";
 
+  /** The number in which a candidate may give the error of its lead over the usual design. */
+  static final String PAIRED_ERROR = "paired_error";
+
   /** A yardstick is timed on one of this many parts of its training. */
   private static final int TIMED_PART = 100;
 
@@ -171,9 +174,26 @@ public final class FinalStage implements Stage {
             .filter(trial -> objectives.violation(trial.result()) == 0)
             .toList();
     if (!ranked.isEmpty()) {
-      StageRound first = planner.first(round.plan(), scored, ranked);
+      StageRound first = planner.first(round.plan(), scored, withoutNoise(ranked));
       restore(new Snapshot(first.plan(), first.all(), List.of(), 0));
     }
+  }
+
+  /** Lets each candidate count as worse by its error, so that luck beats no usual design. */
+  private List<Trial> withoutNoise(List<Trial> ranked) {
+    if (ranked.stream().allMatch(trial -> errorOf(trial) == 0)) {
+      return ranked;
+    }
+    return ranked.stream()
+        .sorted(
+            Comparator.comparingDouble(
+                trial -> objectives.main().cost(objectives.of(trial)) + errorOf(trial)))
+        .toList();
+  }
+
+  private static double errorOf(Trial trial) {
+    double error = trial.result().number(PAIRED_ERROR);
+    return error > 0 ? error : 0;
   }
 
   public boolean hasBegun() {

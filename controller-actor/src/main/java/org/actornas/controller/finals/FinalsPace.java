@@ -54,7 +54,7 @@ record FinalsPace(
     int workers = budget.workers();
     double pace =
         round == 0
-            ? budget.guessedPace(variants.cost())
+            ? firstPace(plan)
             : slowing
                 * budget.paceSince(
                     plan, steps(plan, round - 1, plan.goal(round - 2), done, workers));
@@ -93,10 +93,22 @@ record FinalsPace(
     } else {
       // a fast yardstick that has just caught up makes all steps look short
       boolean isUnsure = hasOwnYardstick && plan.halvings() > 0 && round == plan.halvings() + 1;
-      long part = (total - done) / (round == 0 || isUnsure ? 8 : 2);
-      goal = budget.isLate(left) ? total : done + Math.max(1, part);
+      // further leases of so few steps would mostly validate and save
+      boolean isShort = budget.hasTrainedWeights() && total - done <= FinalsPlan.SHORTEST_ROUND;
+      long part = (total - done) / ((round == 0 && !isShort) || isUnsure ? 8 : 2);
+      goal = budget.isLate(left) || (isShort && round > 0) ? total : done + Math.max(1, part);
     }
     return plan.plus(new FinalsPlan.Stretch(goal, total), budget.spent());
+  }
+
+  /** Trials on trained weights say nothing of a step, so the given length is the better guess. */
+  private double firstPace(FinalsPlan plan) {
+    double guess = budget.guessedPace(variants.cost());
+    if (!budget.hasTrainedWeights() || limits.minibatches().isEmpty() || budget.left(0) <= 0) {
+      return guess;
+    }
+    long expected = limits.minibatches().getAsInt();
+    return budget.left(0) / steps(plan, plan.halvings(), 0, expected, budget.workers());
   }
 
   /** The steps of the busiest worker in the planned rounds from one on, which counts from 0. */

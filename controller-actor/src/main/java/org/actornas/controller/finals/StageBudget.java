@@ -87,6 +87,10 @@ public final class StageBudget {
     return settings.hasFixedWeights();
   }
 
+  boolean hasTrainedWeights() {
+    return settings.hasTrainedWeights();
+  }
+
   boolean trainsTrials() {
     return settings.trainsTrials();
   }

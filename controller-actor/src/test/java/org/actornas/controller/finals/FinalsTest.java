@@ -3,15 +3,18 @@ package org.actornas.controller.finals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
@@ -23,7 +26,9 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
@@ -120,6 +125,48 @@ class FinalsTest {
         .extracting(Ranking.Entry::step)
         .containsExactly(4L, 3L, 2L, 1L, 0L);
     assertThat(finals.result().orElseThrow().winner().state()).isEqualTo("finals-2-5-0-1000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.05, 1", "0.15, 0"})
+  void a_candidate_replaces_the_usual_design_only_if_its_lead_exceeds_its_error(
+      double error, long chosen) {
+    Report lucky = Report.of(0.6, List.of(new Report.NamedNumber(FinalStage.PAIRED_ERROR, error)));
+    List<Trial> scored =
+        List.of(
+            Trial.of(0, Architecture.of(0), Report.of(0.5, List.of())),
+            Trial.of(1, Architecture.of(1), lucky));
+    FinalsPlan plan = new FinalsPlan(1, 50, 50, 300).withYardstick(false);
+
+    assertThat(among(scored, Objectives.REWARD, plan).orElseThrow().snapshot().all())
+        .extracting(Finalist::number)
+        .containsExactly(chosen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"800, 100", "20, 10"})
+  void with_trained_weights_the_given_length_is_the_first_estimate_of_a_budget_of_time(
+      int length, long first) {
+    SearchSettings plain = SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0));
+    StageBudget budget =
+        new StageBudget(
+            new SearchSettings(
+                1,
+                new SearchSettings.SharedPhase(0, 1, plain.shared().learningRate(), true, 0),
+                plain.controller(),
+                plain.asynchrony(),
+                plain.memory(),
+                plain.candidates(),
+                new Budget(0, Duration.ofMinutes(10), OptionalDouble.empty(), false)));
+    FinalsPlan.Limits limits =
+        new FinalsPlan.Limits(
+            1, 0.2f, 1, 1000, OptionalInt.of(length), List.of(), FinalsPlan.Front.ONE);
+
+    FinalsPlan plan =
+        new FinalsPace(budget, limits, Variants.NONE, false)
+            .begin(new FinalsPlan(1, 50, 50, 300).withYardstick(false), 1, 1, Variants.NONE, 50);
+
+    assertThat(plan.rounds()).containsExactly(new FinalsPlan.Stretch(first, length));
   }
 
   @Test

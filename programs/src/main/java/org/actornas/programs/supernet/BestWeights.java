@@ -1,14 +1,18 @@
 package org.actornas.programs.supernet;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
@@ -31,26 +35,36 @@ final class BestWeights {
   /** A model memorizes if it stalls at a validation loss of this many times its training loss. */
   private static final double GAP = 1.5;
 
+  /** Earlier weights replace the last ones only if they lead by this many standard errors. */
+  private static final double ERRORS = 2;
+
   /**
    * The best validation.
    *
    * @param laterLoss the training loss before the next validation; NaN until then
    * @param memorizes whether any validation so far has shown that
+   * @param batches the main objective on each batch; empty if the program does not give it
    */
-  record Validation(long minibatches, Report report, double laterLoss, boolean memorizes) {}
+  record Validation(
+      long minibatches, Report report, double laterLoss, boolean memorizes, List<Double> batches) {}
 
   /** A validation in best.json. */
-  record Saved(long minibatches, Answer report, double laterLoss, boolean memorizes) {
+  record Saved(
+      long minibatches,
+      Answer report,
+      double laterLoss,
+      boolean memorizes,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<Double> batches) {
     static Saved of(Validation best) {
       Report report = best.report;
       Answer answer =
           new Answer(
               report.reward(), report.numbers(), report.failure(), report.facts().orElse(null));
-      return new Saved(best.minibatches, answer, best.laterLoss, best.memorizes);
+      return new Saved(best.minibatches, answer, best.laterLoss, best.memorizes, best.batches);
     }
 
     Validation validation() {
-      return new Validation(minibatches, report.report(), laterLoss, memorizes);
+      return new Validation(minibatches, report.report(), laterLoss, memorizes, batches);
     }
   }
 
@@ -68,7 +82,8 @@ final class BestWeights {
   }
 
   private final Objectives objectives;
-  private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN, false);
+  private Validation best =
+      new Validation(0, Report.failed("no validation"), Double.NaN, false, List.of());
   private Map<BlockName, float[]> blocks = Map.of();
   private long latest;
   private double latestLoss;
@@ -81,14 +96,23 @@ final class BestWeights {
    * Keeps validated weights, unless the earlier ones beat them.
    *
    * @param loss the recent training loss
+   * @param isLast whether the training ends with them. Then they stay unless the lead of the
+   *     earlier ones exceeds its error
    * @param current is called only if they are kept. Their arrays must not change
    */
   void offer(
-      long minibatches, Report report, double loss, Supplier<Map<BlockName, float[]>> current) {
+      long minibatches,
+      ProgramModel.Measured measured,
+      double loss,
+      boolean isLast,
+      Supplier<Map<BlockName, float[]>> current) {
     latest = minibatches;
     latestLoss = loss;
-    if (!report.hasFailed() && !objectives.keepsEarlier(best.report, report)) {
-      best = new Validation(minibatches, report, Double.NaN, best.memorizes);
+    Report report = measured.report();
+    boolean isBeaten =
+        objectives.keepsEarlier(best.report, report) && !(isLast && isWithinNoise(measured));
+    if (!report.hasFailed() && !isBeaten) {
+      best = new Validation(minibatches, report, Double.NaN, best.memorizes, measured.batches());
       keep(current.get());
     } else {
       best =
@@ -96,8 +120,25 @@ final class BestWeights {
               best.minibatches,
               best.report,
               Double.isNaN(best.laterLoss) ? loss : best.laterLoss,
-              best.memorizes || (loss >= 0 && report.number("loss") > GAP * loss));
+              best.memorizes || (loss >= 0 && report.number("loss") > GAP * loss),
+              best.batches);
     }
+  }
+
+  /** Compares with the best weights batch by batch, which removes what the batches differ by. */
+  private boolean isWithinNoise(ProgramModel.Measured later) {
+    int count = best.batches.size();
+    if (count < 2 || later.batches().size() != count) {
+      return false;
+    }
+    double[] differences =
+        IntStream.range(0, count)
+            .mapToDouble(batch -> later.batches().get(batch) - best.batches.get(batch))
+            .toArray();
+    double mean = Arrays.stream(differences).average().orElseThrow();
+    double squares = Arrays.stream(differences).map(one -> (one - mean) * (one - mean)).sum();
+    double lead = objectives.main().of(later.report()) - objectives.main().of(best.report);
+    return Math.abs(lead) < ERRORS * Math.sqrt(squares / (count - 1) / count);
   }
 
   boolean memorizes() {

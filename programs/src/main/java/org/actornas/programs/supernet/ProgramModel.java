@@ -86,6 +86,13 @@ final class ProgramModel {
     }
   }
 
+  /**
+   * The answer to an evaluation.
+   *
+   * @param batches the main objective on each batch; empty if the program does not give it
+   */
+  record Measured(Report report, List<Double> batches) {}
+
   /** The blocks that a program may keep until the worker asks for them. */
   enum Changes implements Labelled {
     WEIGHTS,
@@ -337,7 +344,7 @@ final class ProgramModel {
    * @param batch empty for all validation data
    * @param folder gets the model as it is measured
    */
-  Report evaluate(
+  Measured evaluate(
       String choices,
       Optional<Long> batch,
       Optional<OwnTraining> own,
@@ -346,9 +353,9 @@ final class ProgramModel {
     ObjectNode request = request("evaluate", choices, own).put("batch", batch.orElse(null));
     folder.ifPresent(one -> request.put("folder", one.toString()));
     JsonNode done = ask(request);
-    return done.hasNonNull("impossible")
-        ? impossible(done)
-        : report.apply(numbers(done, "numbers"));
+    return new Measured(
+        done.hasNonNull("impossible") ? impossible(done) : report.apply(numbers(done, "numbers")),
+        done.path("batches").valueStream().map(one -> one.asDouble(Double.NaN)).toList());
   }
 
   /** Its costs, if it has any, teach the strategy where the bounds are. */

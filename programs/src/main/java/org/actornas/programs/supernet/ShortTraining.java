@@ -42,6 +42,8 @@ final class ShortTraining {
     int dropped = model.train(steps, own, any -> false, (name, block) -> {}).dropped();
     return 10 * dropped > length
         ? Report.failed("The program skipped %d of %d steps".formatted(dropped, length))
-        : model.evaluate(choices, Optional.of(0L), own, Optional.empty(), settings::report);
+        : model
+            .evaluate(choices, Optional.of(0L), own, Optional.empty(), settings::report)
+            .report();
   }
 }

@@ -217,7 +217,9 @@ public final class SupernetEngine implements Engine {
   private Report report(String choices, Optional<Long> batch) {
     return trainsTrials()
         ? ShortTraining.run(model, choices, settings)
-        : model.evaluate(choices, batch, Optional.empty(), Optional.empty(), settings::report);
+        : model
+            .evaluate(choices, batch, Optional.empty(), Optional.empty(), settings::report)
+            .report();
   }
 
   @Override

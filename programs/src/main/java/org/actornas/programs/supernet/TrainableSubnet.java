@@ -242,15 +242,16 @@ final class TrainableSubnet implements Trainable {
         done < work.total() && !work.isRetraining()
             ? Optional.of(validated.candidate())
             : Optional.empty();
-    Report report =
+    ProgramModel.Measured measured =
         model.evaluate(
             choices,
             Optional.empty(),
             best.map(any -> ownTraining(done)),
             folder,
             settings::report);
-    best.ifPresentOrElse(own -> own.offer(done, report, loss, this::accept), this::accept);
-    return report;
+    best.ifPresentOrElse(
+        own -> own.offer(done, measured, loss, done == work.total(), this::accept), this::accept);
+    return measured.report();
   }
 
   /** Makes the model that has just been validated the one that counts, and returns its blocks. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -15,6 +16,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BestWeightsTest {
+  private static void offer(BestWeights best, long step, Report report, double loss) {
+    best.offer(step, new ProgramModel.Measured(report, List.of()), loss, false, Map::of);
+  }
+
+  private static ProgramModel.Measured rewards(double... batches) {
+    Report mean = Report.of(Arrays.stream(batches).average().orElseThrow(), List.of());
+    return new ProgramModel.Measured(mean, Arrays.stream(batches).boxed().toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "one batch gives the lead, 0.6, 5.05, 9.05, true, 200",
+    "each batch gives it, 0.9, 4.9, 8.9, true, 100",
+    "the training goes on, 0.6, 5.05, 9.05, false, 100"
+  })
+  void the_last_weights_stay_unless_the_lead_of_earlier_ones_exceeds_its_paired_error(
+      String name, double a, double b, double c, boolean isLast, long kept, @TempDir Path state)
+      throws IOException {
+    BestWeights saved = new BestWeights(Objectives.REWARD);
+    saved.offer(100, rewards(1, 5, 9), 2, false, Map::of);
+    saved.save(state, Map.of());
+    BestWeights best = new BestWeights(Objectives.REWARD);
+    best.load(state, Map.of());
+
+    best.offer(200, rewards(a, b, c), 1, isLast, Map::of);
+
+    assertThat(best.report(10).training().kept()).as(name).isEqualTo(kept);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "overfitting, 400, 0.5, 0.1, 100, true",
@@ -26,10 +56,10 @@ class BestWeightsTest {
   void the_best_weights_stay(
       String name, long step, double reward, double loss, long kept, boolean overfits) {
     BestWeights best = new BestWeights(Objectives.REWARD);
-    best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
-    best.offer(120, Report.of(0.7, List.of()), 1, Map::of);
+    offer(best, 100, Report.of(0.8, List.of()), 2);
+    offer(best, 120, Report.of(0.7, List.of()), 1);
 
-    best.offer(step, Report.of(reward, List.of()), loss, Map::of);
+    offer(best, step, Report.of(reward, List.of()), loss);
 
     assertThat(best.report(10).facts())
         .as(name)
@@ -42,9 +72,9 @@ class BestWeightsTest {
   void a_model_that_has_stalled_far_above_its_training_loss_memorizes(
       double reward, double loss, boolean memorizes, @TempDir Path state) throws IOException {
     BestWeights best = new BestWeights(Objectives.REWARD);
-    best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
-    best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map::of);
-    best.offer(300, Report.of(1, List.of()), 2, Map::of);
+    offer(best, 100, Report.of(0.8, List.of()), 2);
+    offer(best, 200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss);
+    offer(best, 300, Report.of(1, List.of()), 2);
     best.save(state, Map.of());
 
     assertThat(BestWeights.memorizesIn(state)).isEqualTo(memorizes);

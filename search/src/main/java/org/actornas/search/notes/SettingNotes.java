@@ -210,7 +210,9 @@ public final class SettingNotes {
         "with a number for finals.minibatches");
     idle(
         areOn && !config.search().budget().time().isZero(),
-        "finals.budget finals.minibatches finals.rounds",
+        config.search().hasTrainedWeights() // their minibatches are the first estimate
+            ? "finals.budget finals.rounds"
+            : "finals.budget finals.minibatches finals.rounds",
         "with %s, which decides the length of the training"
             .formatted(
                 resolved.source("nas.budget.time").startsWith("--time")
