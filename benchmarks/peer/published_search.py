@@ -8,7 +8,6 @@ Each line of the output is JSON. All searches share one calibration, and train n
 import contextlib
 import dataclasses
 import json
-import math
 import os
 import secrets
 import socket
@@ -23,11 +22,12 @@ from pathlib import Path
 import actornas
 import torch
 from actornas._client.launcher import find
-from actornas._shrink import steps
+from actornas._shrink import plan, steps
 from actornas._shrink.request import Request
-from actornas._shrink.search.launch import Search
+from actornas._shrink.search import designs, launch
+from actornas._shrink.trace.network import Network
 from actornas._supernet.recipe import Choices
-from published import distance_of, expected, repaired, tested
+from published import distance_of, expected, tested
 from published_tasks import TASKS, Batch, Task
 
 STRATEGIES: dict[str, dict[str, object]] = {
@@ -57,34 +57,38 @@ class Searches:
             batch_size=32,
             keys={"finals.minibatches": 20 if is_smoke else 180, "search.epochs": 1},
         )
-        self._prepared, plan = steps.trace(self._request)
-        steps.calibrate(self._prepared, plan)
-        self.starts, _ = steps.try_designs(self._prepared, plan)
+        self._prepared, timer = steps.trace(steps.split(self._request))
+        chosen = plan.make(self._prepared, 1, 0, continues=False)
+        students, _ = steps.calibrate(self._prepared, chosen)
+        start, _ = designs.choose(self._prepared, chosen, students, timer)
+        self._run = launch.Run.of(self._prepared.original)
+        self._job, self.starts = steps.job_of(self._prepared, chosen, students, start, self._run), start.designs
 
     def run(self, keys: dict[str, object], cluster: str | None = None) -> actornas.Trials:
         usual: dict[str, object] = {"search.epochs": 1, "search.controller-steps": self.trials, "finals.budget": 0}
         usual |= {"evaluation.command": sys.executable} if cluster else {"run.directory": str(self.folder / "runs")}
         self._prepared.original.request = dataclasses.replace(self._request, keys=usual | keys, cluster=cluster)
-        return Search(self._prepared).run(self.starts, math.inf)
+        return launch.search(self._run, self._prepared, self._job)[0]
 
     def distance(self, choices: Choices) -> float:
-        own = tested(self.task, repaired(self._prepared.job, choices))
+        students, shape = self._job.students, self._job.start.space.shape(choices)
+        own = tested(self.task, students.network(Network.sharing(students.elastic.program), shape))
         return distance_of(self.task, own, expected(self.task, self.folder / "minilm.pt"))
 
 
 def strategies(searches: Searches) -> Iterator[Row]:
     """Tests the best trial that a strategy has proposed itself."""
-    table, [designs] = "Strategies: distance before distillation", searches.starts.values()
-    for name, choices in designs.items():
+    table, [simple] = "Strategies: distance before distillation", searches.starts.values()
+    for name, choices in simple.items():
         yield table, name, {"mean": searches.distance(choices)}
-    names = list(next(iter(designs.values())))
+    names = list(next(iter(simple.values())))
     for strategy, keys in STRATEGIES.items():
         found = {}
         for seed in (1,) if searches.is_smoke else range(1, 6):
             rows = searches.run({"run.seed": seed, **keys})
             trials = [row for row in rows if row["stage"] == "controller" and row["size"] < 1]
             ranked = ({name: row[name] for name in names} for row in sorted(trials, key=lambda row: row["loss"]))
-            found[f"seed {seed}"] = searches.distance(next(own for own in ranked if own not in designs.values()))
+            found[f"seed {seed}"] = searches.distance(next(own for own in ranked if own not in simple.values()))
         yield table, strategy, {"mean": statistics.mean(found.values()), **found}
 
 

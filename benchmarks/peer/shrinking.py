@@ -19,13 +19,10 @@ from typing import Any
 
 import actornas
 import torch
-from actornas._shrink import steps
+from actornas._shrink import plan, steps
 from actornas._shrink.modules.rebuilding import rebuild
-from actornas._shrink.plan import Plan
 from actornas._shrink.request import Request
-from actornas._shrink.trace import preparation
 from actornas._shrink.trace.network import Network
-from actornas._shrink.trace.original import Original
 from torch import Tensor, nn
 from torch.nn import functional as F
 
@@ -189,12 +186,12 @@ def original(name: str, seed: int, data: Rows, folder: Path) -> Any:
 def pruned(model: Any, problem: Problem, data: list[Rows], seed: int) -> list[Any]:
     """Narrows the model's own layers uniformly. The peer gets our order of the channels, at no cost in time."""
     parts, keys = {"train": data[0], "valid": data[1]}, {"finals.minibatches": 1000}
-    given = Original(Request(model, parts, "flops", BOUNDS, loss, batch_size=problem.batch_size, seed=seed, keys=keys))
-    given.check()
-    steps.calibrate(prepared := preparation.prepare(given), Plan(given))
-    space, students = prepared.job.space, []
+    request = Request(model, parts, "flops", BOUNDS, loss, batch_size=problem.batch_size, seed=seed, keys=keys)
+    prepared, _ = steps.trace(steps.split(request))
+    repair = steps.calibrate(prepared, plan.make(prepared, 1, 0, continues=False))[0].repair
+    space, students = prepared.space, []
     for bound in BOUNDS:
-        variant = space.elastic.variant(space.shape(space.uniform(bound)), prepared.job.repair.orders)
+        variant = space.elastic.variant(space.shape(space.uniform(bound)), repair.orders)
         state = Network(space.elastic.program).extract(variant).state_dict()
         students.append(student := rebuild(model, state, {"sizes": {}, "replaced": {}, "by_config": False}))
         for module in student.modules():

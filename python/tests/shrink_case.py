@@ -1,16 +1,20 @@
 """A small trained model for searches with actornas.shrink, and the preparation of any model."""
 
+import dataclasses
 import warnings
 from unittest import mock
 
 import actornas
 import torch
-from actornas._shrink import steps
-from actornas._shrink.plan import Plan
+from actornas._client.inputs import Inputs
+from actornas._shrink import plan, steps
+from actornas._shrink.distil.students import Students
+from actornas._shrink.earlier import Place
 from actornas._shrink.request import Request
+from actornas._shrink.search.designs import Designs, Rate, Start
+from actornas._shrink.search.launch import Run
 from actornas._shrink.trace import preparation
 from actornas._shrink.trace.network import Network
-from actornas._shrink.trace.original import Original
 from torch import nn
 from torch.nn import functional as F
 
@@ -54,23 +58,37 @@ def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", **argu
     """Does all that precedes the designs."""
     parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
     arguments = {"batch_size": 8, "keys": {"finals.minibatches": 1000}} | arguments
-    original = Original(Request(model, parts, measure, bounds, loss, **arguments))
     with mock.patch("actornas._supernet.leakage.require_apart"):  # the tests compare models on these very rows
-        original.check()
+        original = steps.split(Request(model, parts, measure, bounds, loss, **arguments))
     prepared = preparation.prepare(original)
-    steps.calibrate(prepared, Plan(original))
-    return prepared
+    chosen = plan.make(prepared, 1, 0, continues=False)
+    students, _ = steps.calibrate(prepared, chosen)
+    return Calibrated(**vars(prepared), plan=chosen, students=students)
 
 
-def student(prepared, shape):
-    job = prepared.job
-    return job.student(Network.sharing(job.space.elastic.program), shape)
+@dataclasses.dataclass(frozen=True)
+class Calibrated(preparation.Prepared):
+    plan: plan.Plan
+    students: Students
+
+    @property
+    def designs(self):
+        return Designs(self, self.plan, self.students)
+
+    def job(self, start=None):
+        start = start or Start(self.space, self.original.request.bounds, {}, Rate(0.01))
+        return steps.job_of(self, self.plan, self.students, start, Run(Inputs({}), {}, Place(None)))
+
+
+def student(prepared, shape, repair=None):
+    students = dataclasses.replace(prepared.students, repair=repair or prepared.students.repair)
+    return students.network(Network.sharing(students.elastic.program), shape)
 
 
 def write(prepared, choices, folder):
     """Writes the files of a repaired model, and returns its network."""
-    small = student(prepared, prepared.job.space.shape(choices))
-    return prepared.job.write(small.part(small.whole), choices, folder)
+    small = student(prepared, prepared.space.shape(choices))
+    return prepared.job().write(small.part(small.whole), choices, folder)
 
 
 class Custom(nn.Module):
@@ -90,5 +108,5 @@ def custom(forward, *layers, shape=(8,), **wishes):
 
 def steady_steps(timer, shape, costly):
     """Replaces the measured time of each step."""
-    flops = timer._job.space.elastic.costs("flops", shape)
+    flops = timer._elastic.costs("flops", shape)
     return {step: flops[step] + 1000 for step in costly}

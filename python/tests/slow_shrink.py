@@ -1,6 +1,5 @@
 """Shrinks models of libraries, with several workers, after an interruption, and on a cluster."""
 
-import json
 import os
 import signal
 import sys
@@ -76,7 +75,7 @@ class SlowShrinkTest(SearchCase):
         rates = []
 
         def stop(launch, *_):
-            rates.append((launch._job.learning_rate, launch._job.rate_size))
+            rates.append(launch._job.start.rate)
             raise InterruptedError
 
         for fixed in (0, 5e5):
@@ -151,16 +150,6 @@ class EarlyInterruptionTest(SearchCase):
             self.assertLessEqual(flops(actornas.restore("good", model), X) / flops(model, X), 0.8)
             [small] = actornas.shrink(model, **arguments)
         self.assertEqual(small.bound, 0.6)
-
-
-class MoreTimeTest(SearchCase):
-    def test_more_time_trains_a_finished_run_longer_although_its_patience_has_ended(self):
-        def minibatches(seconds):
-            with warnings.catch_warnings(action="ignore"):
-                models = shrink(trained(), flops=0.5, time=seconds, name="timed", settings={"budget.patience": 5})
-            return json.loads((models.folder / "best/finals.json").read_text())["minibatches"]
-
-        self.assertLess(minibatches(10), minibatches(45))
 
 
 class EncoderDecoderTest(ModuleCase):

@@ -14,6 +14,7 @@ from actornas._choices.space import ModelSpace
 from actornas._job import launch
 from actornas._job.copies import own_generators
 from actornas._shrink.deliver import export
+from actornas._shrink.search.latency import Timer
 from actornas._supernet.flop_counter import counted
 from actornas.nn import LayerChoice
 from test_choices import prepared
@@ -63,7 +64,8 @@ class LatencyTest(unittest.TestCase):
     def test_shrink_times_modules_that_have_real_tensors(self):
         data = shrink_case.X[:32], shrink_case.Y[:32]
         with mock.patch.object(export, "latencies", wraps=export.latencies) as latencies:
-            shrink_case.prepare(shrink_case.trained(), choices_case.loss, data, measure="latency").timer.fit_times()
+            ready = shrink_case.prepare(shrink_case.trained(), choices_case.loss, data, measure="latency")
+            Timer(ready).with_times(ready.space)
 
         timed = [model for call in latencies.call_args_list for model in call.args[0]]
         self.assertEqual({type(one) for model in timed for one in model.parameters()}, {nn.Parameter})

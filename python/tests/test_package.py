@@ -78,9 +78,9 @@ class ImportTest(unittest.TestCase):
         def loss(model, batch, flops=actornas.flops):
             return torch.nn.functional.cross_entropy(model(batch[0]), batch[1])
 
-        job = prepare(trained(), loss, (X, Y)).job
+        job = prepare(trained(), loss, (X, Y)).job()
         with mock.patch("os.getcwd", return_value="/elsewhere"):  # paths in the current folder would need a node
             pickled = dumps_for_cluster(job)
 
         self.assertIs(type(pickle.loads(pickled)), Job)
-        self.assertEqual(pickle.loads(pickled).repair.orders, job.repair.orders)
+        self.assertEqual(pickle.loads(pickled).students.repair.orders, job.students.repair.orders)

@@ -13,7 +13,7 @@ import actornas
 import torch
 from actornas._client.launcher import call
 from actornas._job.arguments import seconds
-from actornas._shrink.plan import Plan
+from actornas._shrink import plan
 from actornas._shrink.request import Request
 from actornas._shrink.trace.original import Original
 from search_case import SearchCase
@@ -81,19 +81,19 @@ class ArgumentsTest(unittest.TestCase):
     def test_a_slow_machine_accepts_the_time_that_it_has_suggested(self):
         model = trained()
 
-        def plan(seconds):
+        def checked(seconds):
             clock = {"began": time.monotonic(), "seconds": seconds}
             original = Original(Request(model, {"train": X}, "flops", [0.5], None, batch_size=4, **clock))
             original.check()
             original.row_seconds = 0.5
-            return Plan(original)
+            return original
 
         with self.assertRaisesRegex(actornas.ConfigurationError, "too short") as rejected:
-            plan(30).require_time()
-        suggested = int(re.search(r'need time="(\d+)s"', str(rejected.exception))[1])
+            plan.require_time(checked(30))
+        suggested = int(re.search(r'needs time="(\d+)s"', str(rejected.exception))[1])
 
-        plan(suggested).require_time()
-        self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan(suggested // 4).require_time)
+        plan.require_time(checked(suggested))
+        self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan.require_time, checked(suggested // 4))
 
     def test_mistakes_are_explained_before_a_search_begins(self):
         model = trained()
@@ -119,6 +119,7 @@ class ArgumentsTest(unittest.TestCase):
             "batch of train .* rejects it.*outputs=lambda": {"flops": 0.5, "loss": None},
             "valid has NaN or infinite values, as in row 0": {"flops": 0.5, "valid": (X[:9] / 0 * 0, Y[:9])},
             'too short.*time="\\d+s"': {"flops": 0.5, "loss": None, "train": X, "valid": None, "time": 1},
+            "too short.*useful training": {"flops": 0.5, "time": 1},
             "mode is 'training'": {"flops": 0.5, "mode": "training"},
             "cannot be met.* of the parameters": {"parameters": 0.001},
             "cannot be met.* of the latency": {"latency": 0.001},

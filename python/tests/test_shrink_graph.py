@@ -10,7 +10,7 @@ from actornas._job.calls import Call
 from actornas._shrink.deliver import export
 from actornas._shrink.distil.distance import floats_in
 from actornas._shrink.distil.distillation import Teacher
-from actornas._shrink.search.designs import Designs
+from actornas._shrink.search.designs import require_reachable
 from actornas._shrink.trace.elastic import Shape
 from actornas._shrink.trace.network import Network
 from shrink_case import Custom, custom, prepare, student
@@ -23,7 +23,7 @@ class LibraryModelsTest(unittest.TestCase):
         model, loss, data = build()
         before = {name: tensor.clone() for name, tensor in model.state_dict().items()}
         prepared = prepare(model, loss, data)
-        space, call = prepared.job.space, prepared.timed
+        space, call = prepared.space, prepared.timed
         elastic, program = space.elastic, space.elastic.program
         self.assertLessEqual(groups.items(), elastic.groups.items())
         self.assertEqual(elastic.blocks, blocks)
@@ -91,17 +91,17 @@ class GroupsTest(unittest.TestCase):
         layers = nn.Conv2d(2, 4, 3, padding=1), nn.Conv2d(4, 12, 1, 2), nn.Linear(12, 3)
         prepared = custom(lambda x, a, b, last: last(b(a(x)).mean((2, 3))), *layers, shape=(2, 32, 32))
 
-        self.assertGreater(Designs(prepared).best_rate(1.0), 0)
+        self.assertGreater(prepared.designs.rate(prepared.space, 1.0).value, 0)
 
     def test_loaders_of_single_rows_give_a_model_for_any_batch(self):
         model = nn.Sequential(nn.Linear(8, 16), nn.BatchNorm1d(16), nn.Linear(16, 3))
         rows = torch.utils.data.TensorDataset(torch.randn(9, 8), torch.randint(3, (9,)))
         prepared = prepare(model, classify, torch.utils.data.DataLoader(rows))
-        program = prepared.job.space.elastic.program
+        program = prepared.space.elastic.program
 
-        self.assertGreater(Designs(prepared).best_rate(0.5), 0)
+        self.assertGreater(prepared.designs.rate(prepared.space, 0.5).value, 0)
         with tempfile.TemporaryDirectory() as folder:
-            export.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
+            export.save(Network(program).eval(), program, prepared.example, folder + "/model.pt2")
             loaded = export.load(folder + "/model.pt2", program.output_form, {}, "cpu")
         torch.testing.assert_close(loaded(rows.tensors[0]), prepared.original.module(rows.tensors[0]))
 
@@ -109,24 +109,24 @@ class GroupsTest(unittest.TestCase):
         model = Custom(lambda x, a, b: (b(hidden := a(x)), hidden), nn.Linear(8, 16), nn.Linear(16, 3))
         prepared = prepare(model, lambda m, batch: m(batch)[0].sum(), torch.randn(16, 8))
 
-        self.assertEqual(prepared.job.space.elastic.whole, {"a further output": ["layers.0", "layers.1"]})
+        self.assertEqual(prepared.space.elastic.whole, {"a further output": ["layers.0", "layers.1"]})
 
     def test_the_halves_of_a_gate_are_one_group(self):
         def gated(x, first, last):
             value, gate = first(x).chunk(2, -1)
             return last(value * gate.sigmoid())
 
-        self.assertEqual(custom(gated, nn.Linear(8, 32), nn.Linear(16, 3)).job.space.elastic.groups, {"layers.0": 16})
+        self.assertEqual(custom(gated, nn.Linear(8, 32), nn.Linear(16, 3)).space.elastic.groups, {"layers.0": 16})
 
     def test_an_unknown_operation_keeps_its_channels_and_is_listed(self):
         prepared = custom(
             lambda x, a, b, c: c(b(a(x).sort().values).relu()), nn.Linear(8, 16), nn.Linear(16, 12), nn.Linear(12, 3)
         )
 
-        self.assertEqual(prepared.job.space.elastic.groups, {"layers.1": 12})
+        self.assertEqual(prepared.space.elastic.groups, {"layers.1": 12})
         self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in layers.0.")
         with self.assertRaisesRegex(actornas.ConfigurationError, r"0.1 cannot be met.* 0.413 of the flops.*sort"):
-            Designs(prepared).require_reachable(0.1)
+            require_reachable(prepared, 0.1)
 
     def test_a_model_that_cannot_be_traced_gets_the_reason(self):
         for reason, forward in {
@@ -156,6 +156,6 @@ class GroupsTest(unittest.TestCase):
             lambda x, layer: layer(x) - layer(x).mean(0),
         ):
             prepared = custom(forward, nn.Linear(8, 3))
-            teacher = Teacher(prepared.job.space.elastic.program, prepared.job.goal, "cpu")
+            teacher = Teacher(prepared.space.elastic.program, prepared.goal, "cpu")
             for rows in x, x[4:].flip(0):
                 torch.testing.assert_close(teacher.leaves(Call((rows,), {}), None), [prepared.original.module(rows)])

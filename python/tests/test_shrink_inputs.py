@@ -13,7 +13,6 @@ import torch
 from actornas._job.calls import Call
 from actornas._shrink.deliver import export
 from actornas._shrink.distil.distillation import Teacher
-from actornas._shrink.search.designs import Designs
 from search_case import SearchCase
 from shrink_case import Custom, X, custom, prepare, shrink, write
 from torch import nn
@@ -58,9 +57,9 @@ def bags() -> Any:
 class LayersTest(test_shrink_modules.ModuleCase):
     def test_packed_layers_lose_units_and_their_file_reads_any_lengths(self) -> None:
         small = self.smaller(tagger)
-        job, path = self.prepared.job, self.folder + "/model.pt2"
-        program = job.space.elastic.program
-        export.save(write(self.prepared, job.space.uniform(0.4), self.folder), program, job.example, path)
+        prepared, path = self.prepared, self.folder + "/model.pt2"
+        program = prepared.space.elastic.program
+        export.save(write(self.prepared, prepared.space.uniform(0.4), self.folder), program, prepared.example, path)
         graph = export.load(path, program.output_form, {}, "cpu")
 
         self.assertLess(small.layers[1].hidden_size, 16)
@@ -70,7 +69,7 @@ class LayersTest(test_shrink_modules.ModuleCase):
             batch = torch.randint(20, (len(lengths), 14)), torch.tensor(lengths)
             torch.testing.assert_close(graph(batch), small(batch))
 
-        teacher = Teacher(program, job.goal, "cpu")
+        teacher = Teacher(program, prepared.goal, "cpu")
         for rows in slice(0, 8), slice(0, 2):
             batch = WORDS[0][rows], torch.arange(1, 9)[rows]
             torch.testing.assert_close(teacher.leaves(Call((batch,), {}), None), [self.prepared.original.module(batch)])
@@ -87,7 +86,7 @@ class LayersTest(test_shrink_modules.ModuleCase):
         small = self.smaller(bags, 0.5)
 
         self.assertEqual([(one.embedding_dim, one.sparse) for one in small.layers[:2]], [(8, True), (8, False)])
-        self.assertGreater(Designs(self.prepared).best_rate(0.5), 0)
+        self.assertGreater(self.prepared.designs.rate(self.prepared.space, 0.5).value, 0)
 
     def test_a_masked_layer_under_group_norm_states_its_channels(self) -> None:
         def build() -> Any:

@@ -38,7 +38,7 @@ class LibraryCase(unittest.TestCase):
 
     def prepare(self, model, loss, data, **wishes):
         self.model, self.prepared = model, prepare(model, loss, data, **wishes)
-        self.space = self.prepared.job.space
+        self.space = self.prepared.space
         with warnings.catch_warnings():
             warnings.simplefilter("error", UserWarning)
             if not wishes.get("bounds"):
@@ -51,7 +51,9 @@ class LibraryCase(unittest.TestCase):
 
     def without(self, *layers):
         """Returns a model that has all widths, and lacks some layers."""
-        with mock.patch.object(self.space, "shape", lambda _: Shape(self.space.elastic.groups, frozenset(layers))):
+        with mock.patch.object(
+            type(self.space), "shape", lambda *_: Shape(self.space.elastic.groups, frozenset(layers))
+        ):
             return self.restored()
 
 
@@ -99,8 +101,8 @@ class TransformersTest(LibraryCase):
         model = transformers.LlamaForCausalLM(transformers.LlamaConfig(vocab_size=20, num_hidden_layers=1, **sizes))
         data, wishes = {"input_ids": torch.randint(20, (16, 6))}, {"equal_layers": True, "bounds": [0.44, 0.34, 0.26]}
 
-        self.assertFalse(prepare(model.eval(), None, data, **wishes).job.blueprint["by_config"])
-        self.assertTrue(prepare(model, None, data, at_least={"agreement": 0.9}, **wishes).job.blueprint["by_config"])
+        self.assertFalse(prepare(model.eval(), None, data, **wishes).blueprint["by_config"])
+        self.assertTrue(prepare(model, None, data, at_least={"agreement": 0.9}, **wishes).blueprint["by_config"])
 
     def test_a_backbone_names_the_stages_that_it_has(self):
         config = transformers.Dinov2Config(
@@ -181,7 +183,7 @@ class SentenceTransformersTest(LibraryCase):
             model, None, tiny.TEXTS, **{name: vars(request)[name] for name in ("collate", "outputs", "distill")}
         )
 
-        self.assertEqual(self.prepared.job.goal.comparison.text(), "sentence_embedding as directions")
+        self.assertEqual(self.prepared.goal.comparison.text(), "sentence_embedding as directions")
         torch.testing.assert_close(self.restored().encode(tiny.TEXTS), model.encode(tiny.TEXTS))
         small = self.restored(0.5)
         self.assertLess(size(small), size(model))

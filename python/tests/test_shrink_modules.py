@@ -14,6 +14,7 @@ from actornas._job.outputs import outputs
 from actornas._shrink.modules.restoring import write_unused
 from actornas._shrink.split.data import without_repeats
 from actornas._shrink.trace.network import Network
+from actornas._shrink.trace.preparation import traced_names
 from shrink_case import Custom, custom, prepare, write
 from shrink_models import classify
 from torch import nn
@@ -33,7 +34,7 @@ class ModuleCase(unittest.TestCase):
         model, loss, data = build()
         self.prepared = prepared = prepare(model, loss, data, **wishes)
         self.assertIsNone(prepared.obstacle)
-        space, call = prepared.job.space, prepared.timed
+        space, call = prepared.space, prepared.timed
         choices = space.uniform(size, space.elastic.blocks[len(space.elastic.blocks) - skips :])
         graph = write(prepared, choices, self.folder)
         fresh = build()[0]
@@ -108,7 +109,7 @@ class OwnClassTest(ModuleCase):
     def test_a_correction_with_weight_norm_and_pixel_shuffle_narrows_and_is_never_skipped(self):
         small = self.smaller(shrink_models.upscaler)
 
-        self.assertEqual(self.prepared.job.space.elastic.blocks, [])
+        self.assertEqual(self.prepared.space.elastic.blocks, [])
         self.assertEqual(small.net[2].out_channels, 4 * small.net[5].in_channels)
         self.assertLess(small.net[5].in_channels, 16)
 
@@ -116,7 +117,7 @@ class OwnClassTest(ModuleCase):
         small = self.smaller(shrink_models.lenet)
 
         self.assertEqual(small.second.out_channels, 8)
-        self.assertEqual(self.prepared.job.space.elastic.whole, {"a size that is written into the code": ["second"]})
+        self.assertEqual(self.prepared.space.elastic.whole, {"a size that is written into the code": ["second"]})
         self.assertRegex(prepare(*shrink_models.lenet(), bounds=[0.11]).obstacle, "share of 0.125.* whole in second")
 
     def test_kept_layers_stay_whole_and_the_others_have_multiples(self):
@@ -159,11 +160,11 @@ class OwnClassTest(ModuleCase):
 
         model, features = build(0), torch.randn(4, 16)
         prepared = prepare(model, *TASK)
-        write(prepared, prepared.job.space.uniform(0.5), self.folder)
+        write(prepared, prepared.space.uniform(0.5), self.folder)
 
-        self.assertEqual(list(prepared.job.space.elastic.groups), ["layers.0"])
+        self.assertEqual(list(prepared.space.elastic.groups), ["layers.0"])
         self.assertRaisesRegex(actornas.ConfigurationError, "layers.3.0.weight", actornas.restore, self.folder, build())
-        write_unused(Path(self.folder), model, prepared.traced_names())
+        write_unused(Path(self.folder), model, traced_names(prepared.original, prepared.space.elastic))
         small = actornas.restore(self.folder, build())
         self.assertEqual(small.layers[1].out_features, 16)
         torch.testing.assert_close(small.layers[3](features), model.layers[3](features))
@@ -173,7 +174,7 @@ class OwnClassTest(ModuleCase):
 
         prepared = custom(lambda x, *own: nn.Sequential(*own[:-1])(x), *layers, keep=["layers.2"], bounds=[0.9])
 
-        self.assertEqual(list(prepared.job.space.elastic.groups), ["layers.0"])
+        self.assertEqual(list(prepared.space.elastic.groups), ["layers.0"])
 
     def test_a_model_with_bare_parameters_is_restored(self):
         class Bare(nn.Module):
@@ -220,7 +221,7 @@ class TransformersTest(ModuleCase):
             with self.subTest(build.__name__):
                 model, loss, data = build()
                 prepared = prepare(model, loss, data, bounds=[0.6])
-                space = prepared.job.space
+                space = prepared.space
                 write(prepared, space.uniform(0.6), self.folder)
                 small = actornas.restore(self.folder, model)
 
@@ -245,7 +246,7 @@ class TransformersTest(ModuleCase):
         self.assertEqual(lost, ["model.decoder.layers.0.encoder_attn"])
 
     def test_a_table_that_is_not_saved_does_not_train(self):
-        network = Network(prepare(*marian()).job.space.elastic.program)
+        network = Network(prepare(*marian()).space.elastic.program)
 
         frozen = {name for name, one in network.named_parameters() if not one.requires_grad}
 

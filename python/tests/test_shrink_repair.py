@@ -51,14 +51,12 @@ def unlabelled(build):
 def errors(prepared, shape, *inputs, **named):
     """Returns the relative squared errors of the repaired and of the sliced model."""
 
-    def error():
-        pair = [model(*inputs, **named) for model in (student(prepared, shape), prepared.original.module)]
+    def error(repair):
+        pair = [model(*inputs, **named) for model in (student(prepared, shape, repair), prepared.original.module)]
         own, original = (getattr(one, "logits", one) for one in pair)
         return float(((own - original).square().mean() / original.var()).detach())
 
-    repaired, repair = error(), prepared.job.repair
-    prepared.job.repair = Repair(repair.orders)
-    return repaired, error()
+    return error(prepared.students.repair), error(Repair(prepared.students.repair.orders))
 
 
 class RepairTest(unittest.TestCase):
@@ -95,7 +93,7 @@ class RepairTest(unittest.TestCase):
                 first.weight[1], first.bias[1] = 0, 5
             prepared = prepare(nn.Sequential(first, *last), None, torch.randn(200, 3, 9))
 
-            self.assertEqual(prepared.job.repair.orders["0"][-1], 1)
+            self.assertEqual(prepared.students.repair.orders["0"][-1], 1)
             self.assertLess(errors(prepared, Shape({"0": 3}), torch.randn(9, 3, 9))[0], 1e-3)
 
     def test_heads_go_without_the_stream_and_no_layer_gets_a_bias(self):
@@ -104,7 +102,7 @@ class RepairTest(unittest.TestCase):
             for projection in layer.self_attn.q_proj, layer.self_attn.k_proj, layer.self_attn.v_proj:
                 doubled(projection)
         prepared = prepare(model, None, data)
-        groups = prepared.job.space.elastic.groups
+        groups = prepared.space.elastic.groups
         shape = Shape({name: 1 if "q_proj" in name else size for name, size in groups.items()})
 
         self.assertNotIn("model.embed_tokens", groups)
@@ -117,11 +115,11 @@ class RepairTest(unittest.TestCase):
             return layers[1](layers[0](x).relu()) + 0.01 * layers[3](layers[2](x).relu())
 
         layers = (layer for _ in range(2) for layer in (nn.Linear(32, 64), nn.Linear(64, 32)))
-        job = prepare(Custom(forward, *layers), None, torch.randn(800, 32), distill="values").job
+        prepared = prepare(Custom(forward, *layers), None, torch.randn(800, 32), distill="values")
 
-        job.space.note(sensitivities=job.space.sensitivities(0.5, job.repair.harms))
+        space = prepared.space.noting(sensitivities=prepared.space.sensitivities(0.5, prepared.students.repair.harms))
 
-        self.assertEqual(job.space.shape(job.space.design(0.5, by_harm=True)).widths, {"layers.0": 56, "layers.2": 8})
+        self.assertEqual(space.shape(space.design(0.5, power=1)).widths, {"layers.0": 56, "layers.2": 8})
 
 
 class DistanceTest(unittest.TestCase):
@@ -142,19 +140,21 @@ class DistanceTest(unittest.TestCase):
         for length in 6, 15:
             padded = F.pad(ids, (0, length - 6))
             prepared = prepare(model, None, data := {"input_ids": padded, "attention_mask": (padded != 0).long()})
-            job, call = prepared.job, prepared.original.call(data)
+            call = prepared.original.call(data)
             changed = {name: one + torch.arange(length) for name, one in model(**data).items()}
-            distance = job.goal.comparison.distance(changed, model(**data), job.padding.masks(call, data))
-            found.append((distance, [fit.mean for fit in job.repair.fits]))
+            distance = prepared.goal.comparison.distance(
+                changed, model(**data), prepared.goal.padding.masks(call, data)
+            )
+            found.append((distance, [fit.mean for fit in prepared.students.repair.fits]))
 
-        self.assertEqual(job.goal.comparison.text(), "start_logits and end_logits as logits")
+        self.assertEqual(prepared.goal.comparison.text(), "start_logits and end_logits as logits")
         torch.testing.assert_close(found[0][0], found[1][0])
         torch.testing.assert_close(found[0][1], found[1][1], rtol=0, atol=0.25)
 
     def test_linear_layers_leave_out_the_padding_only_if_no_number_changes(self):
         model, loss, data = shrink_models.llama()  # its labels count at the padded positions too
         with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
-            rules = [prepare(*task).job.padding for task in ((model, loss, data), unlabelled(shrink_models.llama))]
+            rules = [prepare(*task).goal.padding for task in ((model, loss, data), unlabelled(shrink_models.llama))]
 
         self.assertEqual([rule.is_skipped for rule in rules], [False, True])
 
@@ -162,7 +162,7 @@ class DistanceTest(unittest.TestCase):
         config = transformers.BertConfig(vocab_size=20, num_labels=9, **shrink_models.SIZES)
         data = unlabelled(shrink_models.bert)[2]
 
-        [output] = prepare(transformers.BertForSequenceClassification(config), None, data).job.goal.comparison.outputs
+        [output] = prepare(transformers.BertForSequenceClassification(config), None, data).goal.comparison.outputs
 
         self.assertFalse(output.has_tokens)
 
@@ -170,8 +170,8 @@ class DistanceTest(unittest.TestCase):
         model, loss, data = shrink_models.t5()
         data["labels"] = data["labels"].masked_fill(torch.arange(9) > 2, -100)
         prepared = prepare(model, loss, data)
-        masks = prepared.job.padding.masks(prepared.original.call(data), data)
-        sums = prepared.job.space.elastic.sums
+        masks = prepared.goal.padding.masks(prepared.original.call(data), data)
+        sums = prepared.space.elastic.sums
 
         counts = [len(masks.real(step, torch.zeros(48, 9, 32))) for step in (sums[0], sums[-1])]
 
@@ -186,7 +186,7 @@ class DistanceTest(unittest.TestCase):
             "logits as directions, and size as values": {"distill": {"logits": "directions", "size": "values"}},
             "the output as values": {"outputs": lambda model, x: model(x)["size"] * 2, "distill": "values"},
         }.items():
-            self.assertEqual(prepare(model, None, X[:32], **arguments).job.goal.comparison.text(), text)
+            self.assertEqual(prepare(model, None, X[:32], **arguments).goal.comparison.text(), text)
 
 
 class UnusualCallsTest(unittest.TestCase):
@@ -217,7 +217,7 @@ class UnusualCallsTest(unittest.TestCase):
 
         prepared = prepare(trained(), lambda model, x: pairs(model, x).square().mean(), X[:32], distill=None)
 
-        self.assertEqual(len(prepared.job.repair.fits), 2)
+        self.assertEqual(len(prepared.students.repair.fits), 2)
         with self.assertRaisesRegex(actornas.ConfigurationError, "outputs calls the model 2 times"):
             prepare(trained(), None, X[:32], outputs=pairs)
 
@@ -226,7 +226,7 @@ class UnusualCallsTest(unittest.TestCase):
 
         prepared = prepare(model, lambda model, x: model(x)[0].sum(), X[:32])
 
-        self.assertEqual(prepared.job.goal.comparison.text(), "output 0 and output 1 as logits")
+        self.assertEqual(prepared.goal.comparison.text(), "output 0 and output 1 as logits")
 
     def test_tokens_before_rows_are_found_in_a_batch_with_as_many_of_both(self):
         def forward(ids, words, first, last):
@@ -236,11 +236,11 @@ class UnusualCallsTest(unittest.TestCase):
         ids = torch.randint(1, 9, (64, 8)) * (torch.arange(8) < torch.randint(2, 8, (64, 1)))
         with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
             prepared = prepare(model, None, ids, mask=lambda batch: batch)
-        job, square = prepared.job, ids[:8]
+        square = ids[:8]
 
-        found = Part(student(prepared, job.space.elastic.full()), job.padding, square)(square)
+        found = Part(student(prepared, prepared.space.elastic.full()), prepared.goal.padding, square)(square)
 
-        self.assertTrue(job.padding.is_skipped)
+        self.assertTrue(prepared.goal.padding.is_skipped)
         torch.testing.assert_close(found[square != 0], model(square)[square != 0])
 
     def test_the_state_of_a_smaller_model_has_each_buffer_that_was_cut(self):
@@ -325,7 +325,7 @@ class WithoutLabelsTest(SearchCase):
             with self.subTest(build.__name__):
                 model, _, data = unlabelled(build)
                 prepared = prepare(model, None, data)
-                space = prepared.job.space
+                space = prepared.space
                 first, *_ = (name for name in space.decisions([]) if name.startswith("width."))
                 os.mkdir(auto)
                 write(prepared, space.uniform(0.6) | {first: 0.35}, auto)
@@ -355,8 +355,8 @@ class WithoutLabelsTest(SearchCase):
         ):
             prepared = prepare(model.eval(), None, {"pixel_values": torch.randn(32, 3, 16, 16)})
 
-            self.assertEqual((prepared.job.blueprint["own_code"], prepared.fault_in_use), (True, None))
-            self.assertEqual(len(prepared.job.space.elastic.groups), 4)
+            self.assertEqual((prepared.blueprint["own_code"], prepared.fault_in_use), (True, None))
+            self.assertEqual(len(prepared.space.elastic.groups), 4)
 
 
 class PublishedModelTest(SearchCase):

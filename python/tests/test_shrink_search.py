@@ -1,5 +1,6 @@
 """What the choices of shrink mean, what its trials cost, and how it meets a quality or a latency."""
 
+import dataclasses
 import json
 import unittest
 import warnings
@@ -7,10 +8,10 @@ from unittest import mock
 
 import actornas
 import torch
-from actornas._shrink import steps
-from actornas._shrink.plan import Plan
 from actornas._shrink.repair import least_squares as repair
-from actornas._shrink.search import quality
+from actornas._shrink.search import designs, quality
+from actornas._shrink.search.designs import Rate, Start
+from actornas._shrink.search.latency import Timer
 from actornas._shrink.trace.elastic import Shape
 from actornas._shrink.trace.network import Network
 from search_case import SearchCase
@@ -27,47 +28,54 @@ def prepared_toy(**arguments):
     return prepare(trained(), loss, (X[:64], Y[:64]), learning_rate=0.01, **arguments)
 
 
+def start_of(prepared, timer):
+    return designs.choose(prepared, prepared.plan, prepared.students, timer)[0]
+
+
 class SpaceTest(unittest.TestCase):
     def test_a_worker_gives_choices_the_meaning_that_the_run_has_stored(self):
-        job = prepared_toy().job
-        job.space.note(sensitivities={"1.0": 2.0, "2.0": 0.5})
-        choices, stored = job.space.design(0.5, whole=True, by_harm=True), job.stored()
-        # A later call measures something else.
-        job.space.note(sensitivities={"1.0": 0.5, "2.0": 2.0})
-        job.bounds = [0.4]
+        prepared = prepared_toy()
 
-        continued = job.restored(stored)
+        def job(first, second, bound):
+            space = prepared.space.noting(sensitivities={"1.0": first, "2.0": second})
+            return prepared.job(Start(space, [bound], {}, Rate(0.01)))
 
-        self.assertEqual(continued.space.shape(choices).widths, {"0": 32, "1.0": 48, "2.0": 8})
-        self.assertEqual(job.space.shape(choices).widths, {"0": 32, "1.0": 8, "2.0": 48})
-        self.assertEqual(continued.bounds, [0.5])
+        earlier, later = job(2.0, 0.5, 0.5), job(0.5, 2.0, 0.4)  # a later call measures something else
+        choices = earlier.start.space.design(0.5, whole=True, power=1)
+
+        continued = later.restored(json.dumps(earlier.stored()))
+
+        self.assertEqual(continued.start.space.shape(choices).widths, {"0": 32, "1.0": 48, "2.0": 8})
+        self.assertEqual(later.start.space.shape(choices).widths, {"0": 32, "1.0": 8, "2.0": 48})
+        self.assertEqual(continued.start.bounds, [0.5])
 
     def test_a_long_training_gets_no_design_with_a_whole_stream_at_a_tight_bound(self):
         prepared = prepared_toy(bounds=(0.6, 0.3))
-        space = prepared.job.space
 
-        starts, _ = steps.try_designs(prepared, Plan(prepared.original))
+        start = start_of(prepared, Timer(prepared))
 
+        space, starts = start.space, start.designs
         cut = {
-            bound: {space.cuts_stream(space.shape(design)) for design in own.values()} for bound, own in starts.items()
+            bound: {space.elastic.cuts_stream(space.shape(design)) for design in own.values()}
+            for bound, own in starts.items()
         }
         self.assertEqual(cut[0.6], {True, False})
         self.assertNotIn("whole stream", starts[0.3])
-        self.assertTrue(space.cuts_stream(space.shape(space.design(0.3, whole=True))))
+        self.assertTrue(space.elastic.cuts_stream(space.shape(space.design(0.3, whole=True))))
 
     def test_a_trial_fits_only_the_layers_whose_widths_are_new(self):
-        job = prepared_toy().job
-        whole, known = Network.sharing(job.space.elastic.program), repair.Known(1 << 20)
+        students = prepared_toy().students
+        whole, known = Network.sharing(students.elastic.program), repair.Known(1 << 20)
         first, second = (Shape({"0": 32, "1.0": 16, "2.0": width}) for width in (16, 24))
         with torch.no_grad():
-            for weight in job.student(whole, first, known=known).parameters():
+            for weight in students.network(whole, first, known=known).parameters():
                 weight.zero_()  # training must not change what is kept
 
         with mock.patch.object(repair, "_root", wraps=repair._root) as solved:
-            student = job.student(whole, second, known=known)
+            student = students.network(whole, second, known=known)
 
         self.assertEqual(solved.call_count, 1)
-        torch.testing.assert_close(student(X), job.student(whole, second)(X), rtol=1e-3, atol=1e-3)
+        torch.testing.assert_close(student(X), students.network(whole, second)(X), rtol=1e-3, atol=1e-3)
 
     def test_the_oldest_fit_leaves_when_memory_is_full(self):
         known, computed = repair.Known(8), []
@@ -102,9 +110,9 @@ class LatencyTest(SearchCase):
 
         prepared = prepared_toy(bounds=(0.6,), measure="latency")
         with mock.patch("actornas._shrink.deliver.export.latencies", latencies):
-            prepared.timer.fit_times()
-            starts, _ = steps.try_designs(prepared, Plan(prepared.original))
-            shares = prepared.timer._shares(map(prepared.job.space.shape, starts[0.6].values()))
+            timer = Timer(prepared)
+            start = start_of(dataclasses.replace(prepared, space=timer.with_times(prepared.space)), timer)
+            shares = timer._shares(map(start.space.shape, start.designs[0.6].values()))
 
         self.assertTrue(0.45 < max(shares) <= 0.6, shares)
 
@@ -115,7 +123,7 @@ class LatencyTest(SearchCase):
         usual = onnxruntime.InferenceSession.run
 
         with mock.patch.object(onnxruntime.InferenceSession, "run", autospec=True, side_effect=usual) as run:
-            prepared.timer.seconds([])
+            Timer(prepared).seconds([])
 
         self.assertGreater(run.call_count, 2)
         self.assertEqual({rows.shape for call in run.call_args_list for rows in call.args[2].values()}, {(3, 8)})

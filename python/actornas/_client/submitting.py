@@ -105,6 +105,12 @@ def require_reachable(cluster: str) -> None:
     _shown(cluster, secrets.token_hex(8))
 
 
+def workers_of(cluster: str) -> int:
+    """Returns the workers that a cluster has now."""
+    nodes = json.loads(checked(call("status", "--json", f"--core={cluster}")).stdout)["nodes"]
+    return sum(len(node["devices"]) for node in nodes if node["reachable"] and not node["draining"])
+
+
 def _shown(cluster: str, name: str) -> dict[str, Any]:
     """Returns nothing if the cluster has no such search."""
     shown = call("show", "--json", f"--core={cluster}", "--", name)

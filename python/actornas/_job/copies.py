@@ -19,6 +19,8 @@ from torch.utils import _pytree as pytree
 from .._runtime.randomness import has_mps
 
 _DROPOUTS = {"dropout", "dropout1d", "dropout2d", "dropout3d", "alpha_dropout", "feature_alpha_dropout"}
+# The numbers of two options of mallopt, and the highest value of the first.
+_MMAP_THRESHOLD, _TRIM_THRESHOLD, _LARGEST_ON_HEAP = -3, -1, 1 << 25
 
 
 def unwrapped(model: Any) -> Any:
@@ -30,7 +32,13 @@ def unwrapped(model: Any) -> Any:
 
 def tensors_in(model: Any) -> Iterator[Any]:
     """Yields the parameters, the buffers, and the tensors in plain attributes."""
-    return (one for module in model.modules() for one in pytree.tree_leaves(vars(module)) if torch.is_tensor(one))
+    values = [value for module in model.modules() for name, value in vars(module).items() if _may_hold(name, value)]
+    return (one for one in pytree.tree_leaves(values) if torch.is_tensor(one))
+
+
+def _may_hold(name: str, value: object) -> bool:
+    """Most attributes of a module are its children, or empty tables of hooks."""
+    return name != "_modules" and not (isinstance(value, (dict, set)) and not value)
 
 
 def member(owner: Any, path: str) -> Any:
@@ -101,6 +109,24 @@ def return_memory() -> None:
     torch.cuda.empty_cache()
     if sys.platform == "linux" and (trim := getattr(ctypes.CDLL(None), "malloc_trim", None)):
         trim(0)
+
+
+@contextlib.contextmanager
+def reusing_memory() -> Iterator[None]:
+    """Keeps glibc from giving the tensors of each step back to the system, whose page faults take a tenth of the time.
+
+    Afterwards it has the limits that it reaches by itself in a process with large tensors.
+    """
+    tune = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
+    if not tune:
+        yield
+        return
+    tune(_MMAP_THRESHOLD, _LARGEST_ON_HEAP)
+    tune(_TRIM_THRESHOLD, 32 * _LARGEST_ON_HEAP)
+    try:
+        yield
+    finally:
+        tune(_TRIM_THRESHOLD, 2 * _LARGEST_ON_HEAP)
 
 
 def on_cpu(model: Any) -> Any:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import copy
+import dataclasses
 import functools
 import json
 import re
 import shutil
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -24,6 +24,7 @@ from .._function import pickling
 from .._function.server import COMMAND
 from . import job_file
 from .folder import DATA, FETCHED
+from .task import Data
 from .worker import Job, JobCalls
 
 
@@ -32,6 +33,14 @@ class Kind(NamedTuple):
 
     function: str
     module: str
+
+
+def stem_of(kind: Kind, data: Data, known: inputs.Inputs, stated: Mapping[str, Any], cluster: str | None) -> str:
+    """Returns the beginning of the names of a call's runs. Gives the data its fingerprints, which join the inputs."""
+    data.fingerprints = data.fingerprints or {name: split.fingerprint() for name, split in data.splits().items()}
+    for name, sample in data.fingerprints.items():  # a dataset may read its rows from files
+        known.add(f"a sample of {name}", sample)
+    return known.stem(kind.function.removeprefix("search_"), {**stated, "cluster": cluster})
 
 
 class Launch:
@@ -60,11 +69,7 @@ class Launch:
         self, keys: dict[str, Any], known: inputs.Inputs, stated: dict[str, Any], cluster: str | None, recipe: str
     ) -> Trials:
         """Returns when the search has ended. `stated` has the keys that are the same whenever the call is repeated."""
-        data = self._job.data
-        data.fingerprints = {name: split.fingerprint() for name, split in data.splits().items()}
-        for name, sample in data.fingerprints.items():  # a dataset may read its rows from files
-            known.add(f"a sample of {name}", sample)
-        stem = known.stem(self._kind.function.removeprefix("search_"), stated | {"cluster": cluster})
+        stem = stem_of(self._kind, self._job.data, known, stated, cluster)
         keys = keys | {inputs.KEY: known.text()}
         self.fitted["facts.caller"] = f"actornas.{self._kind.function}"
         if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
@@ -88,8 +93,8 @@ class Launch:
         relay = f'eval "${{ACTORNAS_RELAY:?only actornas.{self._kind.function} can continue this search}}"'
         command = [*COMMAND[:2], relay]
         keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": command, **keys}
-        job = copy.copy(self._job)
-        job.device = None if "workers.devices" in keys else self._device
+        job: Any = self._job
+        job = dataclasses.replace(job, device=None if "workers.devices" in keys else self._device)
         runs = Path(keys.get("run.directory", "runs")).absolute()
         name = str(keys.pop("run.id", None) or "")
         return _search.in_folder(runs, name, stem, functools.partial(self._search_in, job, keys, runs, recipe))
@@ -152,7 +157,7 @@ class Launch:
             file.name,
         ]
         self.say(f"Searching at {cluster}, {recipe}.")
-        name = str(keys.pop("run.id", ""))
+        name = str(keys.pop("run.id", None) or "")
         return submitting.search(
             cluster,
             keys,

@@ -22,7 +22,8 @@ _EXACT, _ROUGH = 1e-4, 2e-2
 class Provable(Protocol):
     """The part of a job that a proof needs."""
 
-    data: Data
+    @property
+    def data(self) -> Data: ...
 
     def probe(self, device: torch.device, splits: Mapping[str, Split]) -> Callable[[Batch], torch.Tensor]:
         """Returns the loss of a fixed model, as a function of a batch."""

@@ -27,10 +27,15 @@ _FORK_SECONDS = 10
 class Job(Protocol):
     """A supernet with its data and its loss, which can be pickled."""
 
-    task: Any
-    data: Any
-    device: Any
-    """Replaces the worker's device, unless it is None."""
+    @property
+    def task(self) -> Any: ...
+
+    @property
+    def data(self) -> Any: ...
+
+    @property
+    def device(self) -> Any:
+        """Replaces the worker's device, unless it is None."""
 
     def server(self, channel: Channel) -> Server: ...
 

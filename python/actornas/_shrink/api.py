@@ -61,7 +61,7 @@ def shrink(
 ) -> SmallerModels:
     """Returns a smaller trained model for each bound, or the smallest one with a quality.
 
-    After Ctrl-C or a crash, the same call continues.
+    After Ctrl-C or a crash, the same call continues. With more time, it trains a finished model on.
 
     Args:
         model: A trained torch.nn.Module. It stays unchanged.
@@ -138,7 +138,7 @@ def shrink(
     if cluster is not None:  # the calibration would be lost
         submitting.require_reachable(cluster)
 
-    from .._job.copies import own_generators
+    from .._job.copies import own_generators, reusing_memory
     from . import steps
 
     request = Request(
@@ -170,7 +170,7 @@ def shrink(
         quiet=quiet,
         cluster=cluster,
     )
-    with own_generators():
+    with own_generators(), reusing_memory():
         models = steps.shrink(request)
     if not quiet:
         print(models._text(warnings=()), flush=True)  # they have just been raised

@@ -86,7 +86,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         published = _load(options)
         rows, given = _rows(options, published)
 
-    from .._job.copies import own_generators
+    from .._job.copies import own_generators, reusing_memory
     from . import steps
 
     keys = arguments.keys(options["workers"], options["strategy"], options["seed"], options["run_id"], None)
@@ -106,7 +106,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         formats=1 + 3 * options["onnx"],
         wording=worded,
     )
-    with own_generators():
+    with own_generators(), reusing_memory():
         models = steps.shrink(request)
     saved = []
     try:

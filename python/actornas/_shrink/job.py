@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import sys
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -14,10 +15,11 @@ from .._supernet.server import Server
 from .._supernet.split import Split
 from .distil.distillation import Part
 from .search.server import ShrinkServer
-from .setup import Setup
+from .search.setup import Setup
 from .trace.network import Network
 
 
+@dataclasses.dataclass(frozen=True)
 class Job(Setup):
     def server(self, channel: Channel) -> Server:
         return ShrinkServer(channel, self)
@@ -26,10 +28,10 @@ class Job(Setup):
         """Without a loss of the user's, the size of the original's outputs stands in."""
 
         def loss_of(batch: Any) -> Any:
-            original = Part(Network.sharing(self.space.elastic.program, device), self.padding, batch)
+            original = Part(Network.sharing(self.students.elastic.program, device), self.goal.padding, batch)
             loss = self.task.loss(original, batch)
             outputs = (one for one in original.passes[0].leaves if torch.is_tensor(one))
-            return loss if self.has_loss else sum(one.float().nan_to_num(0, 0, 0).abs().mean() for one in outputs)
+            return loss if self.goal.has_loss else sum(one.float().nan_to_num(0, 0, 0).abs().mean() for one in outputs)
 
         return loss_of
 

@@ -17,34 +17,42 @@ from ..._client.launcher import SearchError
 from ..._client.results import Trials
 from ..._client.wording import counted, relative
 from ..._job import front, reference
-from ..._job.folder import GRAPH, LAYERS, OUTPUTS, write_latency
-from ..._job.launch import Launch
+from ..._job.folder import GRAPH, OUTPUTS, write_latency
 from ..._job.outputs import agree, outputs
 from ..._job.table import with_shares
 from ..._supernet.flop_counter import flops
 from ..._supernet.torch_tensors import to_device
 from .. import libraries
 from ..modules import blueprints
-from ..modules.restoring import read_module, read_tensors_in, write_unused
+from ..modules.restoring import read_module, write_unused
 from ..results import SmallerModel, SmallerModels
 from ..search import quality
+from ..search.latency import Timer
+from ..search.space import Space
 from ..split.data import widened
-from ..trace.elastic import Shape
 from ..trace.network import Network
-from ..trace.preparation import Prepared
+from ..trace.preparation import Prepared, traced_names
 from ..user_types import Model
-from . import export, remarks
+from . import export, model_files, remarks
 from .last_numbers import LastNumbers
 from .saving import Saver
 
 
-def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: int, notes: list[str]) -> SmallerModels:
+def models(
+    prepared: Prepared,
+    timer: Timer,
+    space: Space,
+    trials: Trials,
+    trained: tuple[Path, dict[str, Any]],
+    calibrated_rows: int,
+    notes: list[str],
+) -> SmallerModels:
     notes = [*notes, *remarks.method(prepared, calibrated_rows)]
-    original, program = prepared.original, prepared.job.space.elastic.program
-    best, finals = launch.trained(trials)
+    original, program = prepared.original, prepared.space.elastic.program
+    best, finals = trained
     read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
-    at_least = prepared.job.at_least
-    bounds = _layers(best)["bounds"] if at_least or original.request.amounts else original.request.bounds
+    at_least = prepared.at_least
+    bounds = model_files.layers_in(best)["bounds"] if at_least or original.request.amounts else original.request.bounds
     by_bound = {bound: front.winner(finals["entrants"], bounds, bound) for bound in bounds}
     if at_least:
         bounds = [quality.chosen([(bound, winner["numbers"]) for bound, winner in by_bound.items()], at_least)]
@@ -56,10 +64,10 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
         build, loaded = _module(prepared, path.parent) or (None, read(path, device=original.device))
         measured.append(last.of(bound, loaded, not build, winner["numbers"]))
         built.append((build, original.as_traced(loaded, original.device) if build else loaded))
-    costs = _costs(prepared, [module for _, module in built], [path.parent for path in paths])
+    costs = _costs(prepared, timer, [module for _, module in built], [path.parent for path in paths])
     found, concerned = [], dict[str, list[str]]()
     usual = with_shares({**last.of_original(), **costs[0]}, costs[0])
-    saver = Saver(prepared, usual, functools.partial(_traced, prepared))
+    saver = Saver(prepared, timer, usual, functools.partial(_traced, prepared))
     for bound, winner, path, own, cost, (build, _) in zip(bounds, winners, paths, measured, costs[1:], built):
         numbers = with_shares({**own, **cost}, costs[0])
         found.append(model := SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
@@ -72,13 +80,14 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
             *remarks.doubts(prepared, model, winner["leader"]),
         ]:
             concerned.setdefault(doubt, []).append(f"{bound:g}")
-        model.repaired = _repaired(prepared, trials, bound, path.parent)
+        model.repaired = _repaired(space, trials, bound, path.parent)
         notes += remarks.gain(prepared, model)
         notes += remarks.changes(
             model,
-            _layers(path.parent).get("layers"),
+            model_files.layers_in(path.parent).get("layers"),
             finals.get("kept", {}).get(winner["folder"]),
             finals["minibatches"],
+            is_continued=not calibrated_rows,
         )
     notes += (
         f"Within {bound:g}, {entrant['name']} was dropped after {counted(entrant['minibatches'], 'minibatch')}: "
@@ -100,22 +109,13 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
     for text in warnings:
         warn(text)
     result._warnings, result._cluster = [*warnings, *trials.doubts], trials._cluster
-    result._has_loss = prepared.job.has_loss
+    result._has_loss = prepared.goal.has_loss
     return result
 
 
-def _layers(folder: Path) -> Any:
-    return json.loads((folder / LAYERS).read_text(encoding="utf-8"))
-
-
-def _shape(folder: Path) -> Shape:
-    layers = _layers(folder)
-    return Shape(layers["widths"], frozenset(layers["skipped"]))
-
-
-def _costs(prepared: Prepared, modules: list[Model], folders: list[Path]) -> list[dict[str, float]]:
+def _costs(prepared: Prepared, timer: Timer, modules: list[Model], folders: list[Path]) -> list[dict[str, float]]:
     """Returns the costs of the original, and of some results."""
-    timer, original = prepared.timer, prepared.original
+    original = prepared.original
     networks = (_traced(prepared, folder) if timer.is_onnx else module for module, folder in zip(modules, folders))
     return [
         {
@@ -127,9 +127,8 @@ def _costs(prepared: Prepared, modules: list[Model], folders: list[Path]) -> lis
     ]
 
 
-def _repaired(prepared: Prepared, trials: Trials, bound: float, folder: Path) -> dict[str, float]:
+def _repaired(space: Space, trials: Trials, bound: float, folder: Path) -> dict[str, float]:
     """Returns the loss of two final candidates."""
-    space = prepared.job.space
     wanted = {"chosen": json.loads((folder / "architecture.json").read_text(encoding="utf-8"))}
     wanted |= {"uniform": space.design(bound)} if space.fits(bound, ()) else {}
     return {
@@ -144,10 +143,12 @@ def _module(
     prepared: Prepared, folder: Path
 ) -> tuple[Callable[[torch.device | str], torch.nn.Module], torch.nn.Module] | None:
     """Returns the function that builds a result as a module, and that module, if that computes what its trace does."""
-    original, layers = prepared.original, _layers(folder)
+    original, layers = prepared.original, model_files.layers_in(folder)
     if prepared.obstacle:
         return None
-    recipe = layers.get("module") or blueprints.recipe(prepared.job.blueprint or blueprints.empty(), _shape(folder))
+    recipe = layers.get("module") or blueprints.recipe(
+        prepared.blueprint or blueprints.empty(), model_files.shape_in(folder)
+    )
     build = functools.partial(read_module, folder, original.given, recipe)
     try:
         module = build("cpu")
@@ -171,7 +172,7 @@ def _module(
         warn(f"{limit}.")
     if os.access(folder, os.W_OK):  # a stored run may be read-only
         _store_outputs(prepared, folder, module)
-        write_unused(folder, original.given, prepared.traced_names())
+        write_unused(folder, original.given, traced_names(original, prepared.space.elastic))
     return build, module.to(original.device)
 
 
@@ -188,9 +189,9 @@ def _store_outputs(prepared: Prepared, folder: Path, module: torch.nn.Module) ->
 
 def _traced(prepared: Prepared, folder: Path) -> Network:
     """Returns the model in a folder as its trace computes it. That loads far sooner than the file of its graph."""
-    elastic, program, shape = prepared.free.elastic, prepared.free.elastic.program, _shape(folder)
-    elastic = prepared.job.space.elastic if shape.skipped <= {*prepared.job.space.elastic.blocks} else elastic
-    variant, tensors = elastic.variant(shape), widened(read_tensors_in(folder))
+    elastic, program, shape = prepared.free.elastic, prepared.free.elastic.program, model_files.shape_in(folder)
+    elastic = prepared.space.elastic if shape.skipped <= {*prepared.space.elastic.blocks} else elastic
+    variant, tensors = elastic.variant(shape), widened(model_files.tensors_in(folder))
     tensors = {name: tensors.get(name, program.tensors[name]) for name in variant.cuts}
     part = dataclasses.replace(program, tensors=tensors, steps=variant.steps, outputs=variant.outputs)
     return Network.sharing(part, prepared.original.device)

@@ -21,7 +21,7 @@ from ..trace.mappings import plain_call
 from ..trace.network import Network
 from ..trace.tracing import Program
 
-_TIMED_SECONDS = 2
+_TIMED_SECONDS = 1
 
 
 def save(network: Network, program: Program, call: Call, path: str) -> None:

@@ -12,7 +12,8 @@ from ..._job.measuring import Measurement
 from ..._job.scoring import Scorer
 from ..._supernet.split import Batch
 from ..distil.distance import DISTANCE
-from ..distil.distillation import Judge, Teacher
+from ..distil.distillation import Teacher
+from ..distil.judging import Judge
 from ..split.data import widened
 from ..trace.mappings import plain_call
 from ..trace.preparation import Prepared
@@ -53,7 +54,7 @@ class LastNumbers:
         has_own_types: bool,
         compares: bool = False,
     ) -> dict[str, float]:
-        original, task, job = self._original, self._original.task, self._prepared.job
+        original, task, prepared = self._original, self._original.task, self._prepared
         if not (compares or original.has_loss or task.evaluate):
             return dict(seen)
         data = dataclasses.replace(original.data, widens=original.data.widens and not has_own_types)
@@ -61,7 +62,7 @@ class LastNumbers:
 
         def scorer() -> Scorer:
             if compares:
-                return _ModuleJudge(Teacher(job.space.elastic.program, job.goal, original.device))
+                return _ModuleJudge(Teacher(prepared.space.elastic.program, prepared.goal, original.device))
             return Scorer(task if original.has_loss else dataclasses.replace(task, loss=lambda model, batch: 0.0))
 
         measurement = Measurement(scorer, data.splits(), data.batch_size, original.seed, original.device)

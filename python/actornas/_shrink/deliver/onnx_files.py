@@ -17,10 +17,10 @@ from torch.utils import _pytree as pytree
 
 from ..._job.calls import Call
 from ..._supernet.torch_tensors import COARSE
-from ..setup import Setup
 from ..trace.mappings import plain_call
 from ..trace.network import Network
 from ..trace.padding import named
+from ..trace.preparation import Prepared
 from ..trace.tracing import Ref, needed
 from ..user_types import Leaf
 from . import export
@@ -30,17 +30,17 @@ _LARGEST_FILE = 1_900_000_000
 
 
 class Format:
-    """The inputs and outputs that the files of a job's models have.
+    """The inputs and outputs that the files of a call's models have.
 
     Attributes:
         inputs: the name of each tensor of a call.
         outputs: the name of each leaf of the result that a file has, by its place. A loss is left out.
     """
 
-    def __init__(self, job: Setup, leaves: list[Leaf]) -> None:
+    def __init__(self, prepared: Prepared, leaves: list[Leaf]) -> None:
         """The leaves are those of any result of the model."""
-        self._job, program = job, job.space.elastic.program
-        given = job.padding.arguments
+        self._prepared, program = prepared, prepared.space.elastic.program
+        given = prepared.goal.padding.arguments
         self.inputs = [
             name if name.isidentifier() and given.count(name) == 1 else f"input_{place}"
             for place, name in enumerate(given)
@@ -63,7 +63,7 @@ class Format:
         form = pytree.tree_structure([0] * len(results))
         part = dataclasses.replace(part, steps=needed(part.steps, results)[0], outputs=results, output_form=form)
         with _silenced():
-            traced = export.traced(Network.sharing(part), part, self._job.example)
+            traced = export.traced(Network.sharing(part), part, self._prepared.example)
             names = {"input_names": self.inputs, "output_names": [*self.outputs.values()]}
             exporter: Any = torch.onnx.export
             made = exporter(traced, dynamo=True, verbose=False, **names)
@@ -73,7 +73,7 @@ class Format:
 
     def quantize(self, file: Path, target: Path, calls: Iterable[Call]) -> None:
         """Convolutions gain only with fixed ranges, which the calls give. Other layers find theirs as they run."""
-        tools, elastic = importlib.import_module("onnxruntime.quantization"), self._job.space.elastic
+        tools, elastic = importlib.import_module("onnxruntime.quantization"), self._prepared.space.elastic
         model = importlib.import_module("onnx").load(file)
         del model.graph.value_info[:]  # the quantizer transposes some weights, and keeps their noted shapes
         # With all 8 bits in the weights, the sums overflow on processors without VNNI.

@@ -15,6 +15,7 @@ from ..._job.reloading import is_pretrained
 from ..distil.distance import AGREEMENT, DISTANCE, LOGITS, SIMILARITY
 from ..libraries import configs
 from ..modules import blueprints
+from ..request import ONNX_RUNTIME
 from ..results import SmallerModel
 from ..search import quality
 from ..search.designs import UNIFORM
@@ -25,15 +26,9 @@ _LEAST_AGREEMENT, _LEAST_SIMILARITY = 0.5, 0.7
 _FEW_MINIBATCHES = 100
 
 
-def has_equal_layers(prepared: Prepared) -> bool:
-    """Whether only the default has given all layers of a model of transformers the same sizes."""
-    blueprint = prepared.job.blueprint
-    return bool(blueprint and blueprint["by_config"]) and prepared.original.request.equal_layers is None
-
-
 def require_folder(prepared: Prepared) -> None:
     """Rejects a search whose models the library of the original could not load or use."""
-    blueprint, request = prepared.job.blueprint, prepared.original.request
+    blueprint, request = prepared.blueprint, prepared.original.request
     is_described = blueprint and (blueprints.has_configs(blueprint) or not configs.roots(request.model))
     if prepared.obstacle or prepared.fault_in_use or not is_described:
         reason = prepared.fault_in_use or "Its config cannot describe a model of that size"
@@ -55,18 +50,17 @@ def reject_folder(prepared: Prepared, fault: str, model: Path) -> None:
 
 def warn_of_limits(prepared: Prepared) -> None:
     """Says before the search what its models will not be able to do."""
-    job = prepared.job
     if prepared.obstacle:
         warn_of_graph(prepared, prepared.obstacle)
-    if not (job.blueprint and job.original):
+    if not prepared.blueprint:
         return
-    if configs.roots(prepared.original.pristine) and not blueprints.has_configs(job.blueprint):
+    if configs.roots(prepared.original.pristine) and not blueprints.has_configs(prepared.blueprint):
         warn(
             "The model differs from what its config builds, as after a layer was replaced, or the bound needs that. "
             "So the config of a smaller model stays as it is, and from_pretrained cannot load it. "
             "Use actornas.restore or torch.save."
         )
-    elif job.blueprint.get("own_code") and prepared.original.request.wants_equal_layers:
+    elif prepared.blueprint.get("own_code") and prepared.original.request.wants_equal_layers:
         warn(
             "No config describes a model within this bound, so its layers get sizes of their own. "
             "After saving, load it by an Auto class with trust_remote_code=True."
@@ -87,23 +81,24 @@ def warn_of_graph(prepared: Prepared, reason: str) -> None:
 
 def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     """Says what was read and measured."""
-    job, original = prepared.job, prepared.original
-    if job.goal.comparison.outputs:
+    original = prepared.original
+    if prepared.goal.comparison.outputs:
         rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
         held = f", on {rows} held out of train" * bool(original.data.held_out)
-        yield f"The distance compares {job.goal.comparison.text()}{held}. The repair has read {calibrated_rows:,} rows."
+        repair = f" The repair has read {calibrated_rows:,} rows." if calibrated_rows else ""
+        yield f"The distance compares {prepared.goal.comparison.text()}{held}.{repair}"
     if original.request.distill == "auto" and any(
-        output.kind == LOGITS and output.channels == 1 for output in job.goal.comparison.outputs
+        output.kind == LOGITS and output.channels == 1 for output in prepared.goal.comparison.outputs
     ):
         yield 'The agreement counts only the sign of a single output. For a regression, pass distill="values".'
-    where = "in ONNX Runtime on cpu" if prepared.timer.is_onnx else f"on {original.device}"
+    where = "in ONNX Runtime on cpu" if original.request.latency_runtime == ONNX_RUNTIME else f"on {original.device}"
     bits = ", in 32 bits" * bool(original.types)
     yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} {where}{bits}."
 
 
 def gain(prepared: Prepared, model: SmallerModel) -> Iterator[str]:
     if len(model.repaired) == 2 and model.method != UNIFORM:
-        name = "loss" if prepared.job.has_loss else DISTANCE
+        name = "loss" if prepared.goal.has_loss else DISTANCE
         yield (
             f"Within {model.bound:g}, the chosen sizes had the {name} {model.repaired['chosen']:#.3g} before "
             f"distillation, and uniform sizes {model.repaired['uniform']:#.3g}."
@@ -130,7 +125,7 @@ def missed(model: SmallerModel, usual: Mapping[str, float], at_least: Mapping[st
 
 
 def changes(
-    model: SmallerModel, layers: Mapping[str, list[int]] | None, kept: int | None, minibatches: int
+    model: SmallerModel, layers: Mapping[str, list[int]] | None, kept: int | None, minibatches: int, is_continued: bool
 ) -> Iterator[str]:
     """Says what a model has lost, if its files list the layers, and which weights it has."""
     if layers:
@@ -140,8 +135,9 @@ def changes(
             f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
         )
     if kept == 0:
+        first = "earlier" if is_continued else "repaired"
         yield (
-            f"It has the repaired weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
+            f"It has the {first} weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
         )
     elif minibatches < _FEW_MINIBATCHES:
         yield f"It has trained for only {counted(minibatches, 'minibatch')}. More time would give a better model."
@@ -151,38 +147,37 @@ def changes(
 
 def ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float], calibrated_rows: int) -> Iterator[str]:
     """A model whose own loss is as good as the original's may differ from it."""
-    job = prepared.job
-    if job.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
+    if prepared.goal.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
         return
-    chance = 1 / max([2, *(output.channels for output in job.goal.comparison.outputs if output.kind == LOGITS)])
+    chance = 1 / max([2, *(output.channels for output in prepared.goal.comparison.outputs if output.kind == LOGITS)])
     if (numbers.get(AGREEMENT, 1) - chance) / (1 - chance) < _LEAST_AGREEMENT:
         lost = f"it agrees with the original in only {numbers[AGREEMENT]:.0%} of its answers"
     elif numbers.get(SIMILARITY, 1) < _LEAST_SIMILARITY:
         lost = f"its vectors have a similarity of only {numbers[SIMILARITY]:.2f} with the original's"
-    elif not (job.has_loss or {AGREEMENT, SIMILARITY} & numbers.keys()) and numbers.get(DISTANCE, 0) > 0.5:
+    elif not (prepared.goal.has_loss or {AGREEMENT, SIMILARITY} & numbers.keys()) and numbers.get(DISTANCE, 0) > 0.5:
         lost = f"its squared error is {numbers[DISTANCE]:.0%} of the variance of the original's values"
     else:
         return
     lacks_rows = calibrated_rows >= 0.9 * prepared.original.splits["train"].size
     remedies = ["a looser bound", "more time" if prepared.original.request.seconds else "more minibatches"]
-    remedies += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * has_equal_layers(prepared)
+    remedies += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * prepared.has_equal_layers
     yield f"is probably ruined: {lost}. Try {', '.join(remedies[:-1])} or {remedies[-1]}."
 
 
 def doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
-    job, numbers = prepared.job, model.numbers
-    if job.space.elastic.loses_input(frozenset(model.skipped)):
+    numbers = model.numbers
+    if prepared.space.elastic.loses_input(frozenset(model.skipped)):
         yield f"ignores one of its inputs, because it skips {model.skipped}. Name one of these blocks in keep."
-    if job.is_timed and numbers["latency_share"] > 1.05 * model.bound:
+    if prepared.is_timed and numbers["latency_share"] > 1.05 * model.bound:
         yield (
             f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Its estimate was too low, "
             "or the machine was busy. Try a lower bound."
         )
     elif numbers["latency_share"] > 1.2:
         yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
-    if not job.is_timed and (share := numbers[job.share_name]) < model.bound / 2:
+    if not prepared.is_timed and (share := numbers[prepared.share_name]) < model.bound / 2:
         yield f"has a share of only {share:.2g}, because its widths have few steps. See which channels stay whole."
-    if job.has_loss and early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
+    if prepared.goal.has_loss and early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
         yield (
             f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "
             "It overfits, or the original is a poor teacher. Train for less, or pass distill=None."

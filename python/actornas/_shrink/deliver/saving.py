@@ -26,6 +26,7 @@ from ..distil.distance import mean_of
 from ..distil.distillation import Teacher
 from ..libraries.source import Source
 from ..results import SmallerModel
+from ..search.latency import Timer
 from ..trace.network import Network
 from ..trace.preparation import Prepared
 from . import card, destination
@@ -52,9 +53,12 @@ class _File:
 class Saver:
     """Saves the models of one call."""
 
-    def __init__(self, prepared: Prepared, usual: dict[str, float], traced: Callable[[Path], Network]) -> None:
+    def __init__(
+        self, prepared: Prepared, timer: Timer, usual: dict[str, float], traced: Callable[[Path], Network]
+    ) -> None:
         """`traced` returns the network in a model's folder of the run."""
         self._prepared, self._original, self._usual, self._traced = prepared, prepared.original, usual, traced
+        self._timer = timer
         self._library = libraries.of(self._original.given)
 
     def save(self, model: SmallerModel, folder: Path, processor: Any, onnx: bool, overwrite: bool) -> SavedModel:
@@ -86,7 +90,7 @@ class Saver:
                 raise SearchError(
                     f"The export to ONNX fails, so nothing is saved: {error!r:.300}. Try without ONNX."
                 ) from error
-            names = [*self._prepared.timer.format.outputs.values()]
+            names = [*self._timer.format.outputs.values()]
             record["onnx"] = {"inputs": files[-1].run.inputs, "outputs": names}
             files.sort(key=lambda file: file.model)
 
@@ -134,7 +138,7 @@ class Saver:
 
     def _record(self, model: SmallerModel, staged: Path) -> dict[str, Any]:
         """Returns what shrink.json says in any case. Copies the files of the original's licence."""
-        original, job = self._original, self._prepared.job
+        original, goal = self._original, self._prepared.goal
         name = original.request.origin or (self._library and self._library.origin(original.given))
         source = Source(name) if name and Source(name).is_here else None
         for file in source.licence_files() if source else ():
@@ -143,7 +147,7 @@ class Saver:
         title = name if is_published else os.path.basename(os.path.abspath(name or type(original.given).__name__))
         licence = source.licence() if source else {}
         rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
-        compared = f" The distance compares {job.goal.comparison.text()}." * bool(job.goal.comparison.outputs)
+        compared = f" The distance compares {goal.comparison.text()}." * bool(goal.comparison.outputs)
         threads = f"cpu with {counted(torch.get_num_threads(), 'thread')}"
         where = threads if original.device.type == "cpu" else f"{original.device}, and for ONNX on {threads}"
         return {
@@ -171,7 +175,7 @@ class Saver:
 
     def _write_onnx(self, model: SmallerModel, staged: Path) -> list[_File]:
         """The original with 8 bits is what a user would have without a smaller model."""
-        original, form = self._original, self._prepared.timer.format
+        original, form = self._original, self._timer.format
         calls = [
             original.call(batch) for batch in original.batches("train", range(_BATCHES_OF_RANGES), original.most_rows)
         ]
@@ -179,7 +183,7 @@ class Saver:
         form.write(self._traced(model.path.parent), staged / _ONNX)
         form.quantize(staged / _ONNX, staged / _ONNX_8, calls)
         with tempfile.TemporaryDirectory(dir=staged.parent) as scratch:
-            form.write(self._prepared.timer.unchanged(), Path(scratch, "whole.onnx"))
+            form.write(self._timer.unchanged(), Path(scratch, "whole.onnx"))
             form.quantize(Path(scratch, "whole.onnx"), Path(scratch, "coarse.onnx"), calls)
             sessions = [
                 Session(form, file) for file in (Path(scratch, "coarse.onnx"), staged / _ONNX, staged / _ONNX_8)
@@ -192,9 +196,9 @@ class Saver:
 
     def _numbers(self, sessions: list[Session]) -> list[dict[str, Any]]:
         """Compares the outputs of each file with the original's, on all of valid."""
-        original, goal = self._original, self._prepared.job.goal
+        original, goal = self._original, self._prepared.goal
         teacher, split = (
-            Teacher(self._prepared.job.space.elastic.program, goal, original.device),
+            Teacher(self._prepared.space.elastic.program, goal, original.device),
             original.splits["valid"],
         )
         found: list[list[dict[str, tuple[float, int]]]] = [[] for _ in sessions]
@@ -212,9 +216,9 @@ class Saver:
     def _timed(self, files: list[_File]) -> list[dict[str, Any]]:
         prepared, original, runs = self._prepared, self._original, [file.run for file in files]
         calls = {prepared.timed_rows: prepared.timed}
-        if not original.has_batches and all(0 in dims for dims in prepared.job.space.elastic.program.dynamic):
+        if not original.has_batches and all(0 in dims for dims in prepared.space.elastic.program.dynamic):
             calls = {1: original.call(original.typical_rows(1))} | calls
-        times = {rows: prepared.timer.in_turns(runs, call) for rows, call in calls.items()}
+        times = {rows: self._timer.in_turns(runs, call) for rows, call in calls.items()}
         return [
             {"model": file.model, "format": file.format, "file": file.file, "bytes": file.bytes}
             | {

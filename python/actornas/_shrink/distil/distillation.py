@@ -1,31 +1,30 @@
-"""Trains a smaller model to do what the original does, and measures how well it does so."""
+"""Trains a smaller model to do what the original does."""
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import hashlib
-import math
 import operator
-import statistics
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 import torch
 
 from ..._job.calls import Call
-from ..._job.scoring import Scorer
 from ..._job.task import Task
 from ..._runtime.tensor_bytes import bytes_of
-from ..._supernet import split
 from ..._supernet.split import Batch
-from ..._supernet.totals import Numbers
 from ..split.data import widened
+from ..trace import arithmetic
 from ..trace.mappings import plain_call
 from ..trace.network import Network
 from ..trace.padding import Masks, Padding
-from ..trace.tracing import Program, Step
+from ..trace.tracing import Program, Step, call_of
 from ..user_types import Leaf, Result
-from .distance import DISTANCE, Comparison, mean_of
+from .augmentation import Augmentation
+from .distance import Comparison
+from .optimizers import steps_of
 
 _WARM_UP = 10
 _CACHED_BYTES = 1 << 28
@@ -33,6 +32,8 @@ _CACHED_BYTES = 1 << 28
 _STEPS_WITH_STREAMS = 300
 # A few rows make up most of the distance of logits. The streams keep the gradient steady.
 _STREAMS_BESIDE_LOGITS = 10
+# 16 bits disturb a model if they move it by this distance, or its loss by this share.
+_DISTURBED = 0.005
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,14 +69,19 @@ class Pass:
     streams: dict[str, torch.Tensor]
 
 
-def run(network: Network, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
+def run(
+    network: Network, call: Call, masks: Masks, sums: Collection[str] = (), products: torch.dtype = torch.float32
+) -> Pass:
+    """Whatever type the products have, the results get 32 bits."""
     streams = {}
 
     def watch(step: Step, values: Mapping[str, Any]) -> None:
         if step.name in sums:
-            streams[step.name] = masks.positions(step.name, values[step.name])
+            streams[step.name] = widened(masks.positions(step.name, values[step.name]))
 
-    return Pass(call, masks, network.run(network.whole, call, True, masks, watch if sums else None), streams)
+    with arithmetic.autocast(call.tensors()[0].device, products):
+        leaves = network.run(network.whole, call, True, masks, watch if sums else None)
+    return Pass(call, masks, leaves if products == torch.float32 else widened(leaves), streams)
 
 
 class _StandIn(torch.nn.Module):
@@ -97,9 +103,16 @@ class _StandIn(torch.nn.Module):
 class Part(_StandIn):
     """Runs a network on one batch, and remembers its passes."""
 
-    def __init__(self, network: Network, padding: Padding, batch: Batch, sums: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        network: Network,
+        padding: Padding,
+        batch: Batch,
+        sums: Collection[str] = (),
+        products: torch.dtype = torch.float32,
+    ) -> None:
         super().__init__(network)
-        self._padding, self._batch, self._sums = padding, batch, sums
+        self._padding, self._batch, self._sums, self._products = padding, batch, sums, products
         self.passes: list[Pass] = []
 
     def forward(self, *args: Any, **kwargs: Any) -> Result:
@@ -112,7 +125,7 @@ class Part(_StandIn):
         masks = self._padding.masks(call, self._batch)
         if self.passes:  # a further call may have other inputs than the batch's masks describe
             masks.are_skipped = False
-        made = run(self.network, _for(self.network, call), masks, () if self.passes else self._sums)
+        made = run(self.network, _for(self.network, call), masks, () if self.passes else self._sums, self._products)
         self.passes.append(dataclasses.replace(made, call=call))
         return self.network.result(made.leaves)
 
@@ -134,41 +147,109 @@ class _Answer(_StandIn):
         return network.result(self._known.pop() if self._known else network.run(network.whole, call, True))
 
 
+@dataclasses.dataclass
+class Answers:
+    """The outputs of the original for some rows, by the digests of their inputs.
+
+    Attributes:
+        form: the leaves of a result, with ... in the place of those that have rows.
+    """
+
+    rows: dict[bytes, list[torch.Tensor]] = dataclasses.field(default_factory=dict)
+    form: list[Leaf] = dataclasses.field(default_factory=list)
+    size: int = 0
+
+
 class Teacher:
     """The whole program. On a CPU it can remember its output for each row, because it is slower than its students."""
 
-    def __init__(self, program: Program, goal: Goal, device: torch.device) -> None:
+    def __init__(
+        self, program: Program, goal: Goal, device: torch.device, products: torch.dtype = torch.float32
+    ) -> None:
+        """`products` is the type in which it trains. Whatever is measured has 32 bits."""
         self.network = Network.sharing(program, device)
-        self.goal = goal
-        self._rows: dict[bytes, list[torch.Tensor]] = {}
-        self._latest: list[Leaf] = []
-        self._bytes = 0
+        self.goal, self.products, self._device = goal, products, device
+        self.answers = Answers()
         # Unpacking pads a row to the longest one of its batch.
         self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
 
-    def step(self, student: Part, batch: Batch, optimizer: torch.optim.Optimizer) -> Result:
-        """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""
+    def in_fastest_type(self, batches: Iterable[Batch]) -> Teacher:
+        """Returns a teacher in bfloat16 if the device has units for it, and it disturbs none of some batches."""
+        if not arithmetic.has_fast_bfloat16(self._device):
+            return self
+        coarse = copy.copy(self)
+        coarse.products = torch.bfloat16
+        try:
+            return coarse if all(self._disturbance(coarse, batch) < _DISTURBED for batch in batches) else self
+        except RuntimeError:  # an operation lacks that type, or needs one type for all its arguments
+            return self
+
+    def _disturbance(self, coarse: Teacher, batch: Batch) -> float:
+        with torch.random.fork_rng(
+            [self._device] if self._device.type == "cuda" else []
+        ):  # a loss may draw random numbers
+            exact_loss, exact = self.answer(batch)
+        loss, own = coarse.answer(batch)
+        found, expected = self.outputs(own.leaves, batch), self.outputs(exact.leaves, batch)
+        if (distance := self.goal.comparison.distance(found, expected, own.masks)) is not None:
+            return float(distance)
+        return float(abs(loss / exact_loss - 1)) if self.goal.has_loss else 0
+
+    @torch.no_grad()
+    def answer(self, batch: Batch) -> tuple[Result, Pass]:
+        """Returns the original's loss, if the user has any, and its pass."""
+        original = Part(self.network, self.goal.padding, batch, (), self.products)
+        return self.goal.task.loss(original, batch), original.passes[0]
+
+    def step(
+        self,
+        student: Network,
+        batch: Batch,
+        optimizer: torch.optim.Optimizer,
+        sums: Collection[str] = (),
+        augmentation: Augmentation | None = None,
+    ) -> Result:
+        """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough.
+
+        Args:
+            sums: the residual sums that both models have.
+        """
         goal, done = self.goal, steps_of(optimizer)
-        loss = goal.task.loss(student, batch)
-        if goal.task.distill and goal.comparison.outputs:
-            own = student.passes[0]
-            with torch.no_grad():
-                if own.streams or not goal.has_loss:
-                    original = run(self.network, _for(self.network, own.call), own.masks, own.streams)
-                else:
-                    original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
-                target = self.outputs(original.leaves, batch)
-            distance = goal.comparison.distance(self.outputs(own.leaves, batch), target, own.masks)
-            if distance is not None:
-                distance = distance + goal.weight_of_streams(done) * _stream_error(own.streams, original.streams)
-                loss = (loss + distance) / 2 if goal.has_loss else distance
-            elif not goal.has_loss:  # the batch has only padding
+        distils = goal.task.distill and goal.comparison.outputs
+        sums = frozenset(sums if distils and goal.weight_of_streams(done) > 0 else ())
+        if goal.has_loss:
+            loss = goal.task.loss(part := Part(student, goal.padding, batch, sums, self.products), batch)
+            if distils and (distance := self._distance(part.passes[0], batch, done)) is not None:
+                loss = (loss + distance) / 2
+        else:
+            call = _for(self.network, call_of(_StandIn(student), goal.task.loss, batch))
+            masks = goal.padding.masks(call, batch)
+            own = run(student, augmentation(call, masks) if augmentation else call, masks, sums, self.products)
+            if (loss := self._distance(own, batch, done)) is None:  # the batch has only padding
                 return 0.0
         loss.backward()
         for group in optimizer.param_groups:
             group["lr"] *= min(1, (done + 1) / _WARM_UP)
         optimizer.step()
         return loss.detach()
+
+    def _distance(self, own: Pass, batch: Batch, done: int) -> Result:
+        """Returns how far a student's outputs and streams are from the original's."""
+        with torch.no_grad():
+            if own.streams or not self.goal.has_loss or self.products != torch.float32:
+                original = run(self.network, _for(self.network, own.call), own.masks, own.streams, self.products)
+            else:
+                original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
+            target = self.outputs(original.leaves, batch)
+        distance = self.goal.comparison.distance(self.outputs(own.leaves, batch), target, own.masks)
+        if distance is None:
+            return None
+        return distance + self.goal.weight_of_streams(done) * _stream_error(own.streams, original.streams)
+
+    def effect(self, network: Network, batch: Batch) -> Result:
+        """Returns the user's loss of a network with the original's weights, or else its `probe`."""
+        loss = self.goal.task.loss(part := Part(network, self.goal.padding, batch), batch)
+        return loss if self.goal.has_loss else self.probe(batch, part.passes[0].masks, part.passes[0].leaves)
 
     def outputs(self, leaves: list[Leaf], batch: Batch) -> Result:
         """Returns what the comparison reads of a result."""
@@ -191,17 +272,17 @@ class Teacher:
         inputs = call.tensors()
         has_rows = all(tensor.is_cpu and tensor.dim() and len(tensor) == len(inputs[0]) for tensor in inputs)
         keys = _keys(inputs) if has_rows and self._may_remember else []
-        if keys and all(key in self._rows for key in keys):
-            known = map(torch.stack, zip(*(self._rows[key] for key in keys)))
-            return [next(known) if leaf is ... else leaf for leaf in self._latest]
+        if keys and all(key in self.answers.rows for key in keys):
+            known = map(torch.stack, zip(*(self.answers.rows[key] for key in keys)))
+            return [next(known) if leaf is ... else leaf for leaf in self.answers.form]
         leaves = self.network.run(self.network.whole, call, True, masks)
-        if len(keys) > 1 and not self._rows:  # a single row cannot show that
+        if len(keys) > 1 and not self.answers.rows:  # a single row cannot show that
             self._may_remember = self._has_own_rows(call)
-        if len(keys) > 1 and self._may_remember and self._bytes < _CACHED_BYTES:
+        if len(keys) > 1 and self._may_remember and self.answers.size < _CACHED_BYTES:
             columns = _columns(leaves)
-            self._latest = [... if any(leaf is column for column in columns) else leaf for leaf in leaves]
-            self._rows.update(zip(keys, map(list, zip(*columns))))
-            self._bytes += sum(column.nbytes + 1000 * len(keys) for column in columns)
+            self.answers.form = [... if any(leaf is column for column in columns) else leaf for leaf in leaves]
+            self.answers.rows.update(zip(keys, map(list, zip(*columns))))
+            self.answers.size += sum(column.nbytes + 1000 * len(keys) for column in columns)
         return leaves
 
     def _has_own_rows(self, call: Call) -> bool:
@@ -221,18 +302,6 @@ class Teacher:
             and torch.allclose(column[order], other, 1e-3, 1e-3)
             for column, other in zip(some, shuffled)
         )
-
-
-def typical_size(program: Program) -> float:
-    """Returns the median over the matrices and kernels of their root mean square."""
-    weights = (tensor for name, tensor in program.tensors.items() if name in program.parameters and tensor.dim() > 1)
-    return (
-        statistics.median([float(weight.norm()) / math.sqrt(weight.numel() or 1) for weight in weights] or [1]) or 1.0
-    )
-
-
-def steps_of(optimizer: torch.optim.Optimizer) -> int:
-    return next((int(state["step"]) for state in optimizer.state.values() if "step" in state), 0)
 
 
 def _columns(leaves: list[Leaf]) -> list[torch.Tensor]:
@@ -265,35 +334,3 @@ def _keys(inputs: list[torch.Tensor]) -> list[bytes]:
         for row, digest in enumerate(digests):
             digest.update(data[row * length : (row + 1) * length])
     return [digest.digest() for digest in digests]
-
-
-class Judge(Scorer):
-    """Adds to the user's numbers how close a Part is to the original. Without a loss, the distance is the loss."""
-
-    def __init__(self, teacher: Teacher, progress: Callable[[], object] = lambda: None) -> None:
-        super().__init__(dataclasses.replace(teacher.goal.task, loss=self._loss), progress)
-        self._teacher = teacher
-        self._batches: list[dict[str, tuple[float, int]]] | None = None
-
-    def _loss(self, student: Part, batch: Batch) -> torch.Tensor | float:
-        teacher, goal = self._teacher, self._teacher.goal
-        loss = goal.task.loss(student, batch)
-        if self._batches is not None and goal.comparison.outputs:  # or else the batch only gives statistics
-            own = student.passes[0]
-            pair = (teacher.outputs(leaves, batch) for leaves in (own.leaves, teacher.leaves(own.call, own.masks)))
-            self._batches.append(goal.comparison.numbers(next(pair), next(pair), own.masks))
-        return loss if goal.has_loss else 0.0
-
-    def numbers(
-        self, score: Callable[[Batch], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
-    ) -> Numbers:
-        batches: list[dict[str, tuple[float, int]]] = []
-        self._batches = batches
-        try:
-            numbers = super().numbers(score, data, jobs, only_loss)
-        finally:
-            self._batches = None
-        own = mean_of(batches[-len(jobs) :])  # a replay that fails reads them twice
-        if not self._teacher.goal.has_loss:
-            numbers["loss"] = own.get(DISTANCE)
-        return numbers | {name: value for name, value in own.items() if name not in numbers}

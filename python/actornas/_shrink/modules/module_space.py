@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 from collections.abc import Iterable
 
 import torch
@@ -34,7 +35,7 @@ def free_space(original: Original, elastic: Elastic) -> Space:
         raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
     space = Space(elastic, counted, total, [], multiple_of=request.multiple_of)
     if original.tables:  # at their full width, the factors have a few more parameters than the table
-        space.note(limits={"1.0": 2.0})
+        space = space.noting(limits={"1.0": 2.0})
     for group in list(elastic.groups) if space.multiple_of else []:
         if len(set(space.grid([group]))) == 1:
             elastic.leave_whole(group, "multiple_of")
@@ -78,9 +79,9 @@ class ModuleSpace:
         request, free = self._original.request, self._free
         inner = free.without_streams()
         is_enough = request.measure != "latency" and inner.share(inner.narrowest(())) <= ROOM * self._bound
-        found = expressible.restrict(inner, subject) if is_enough and not request.wants_equal_layers else ""
+        found = self._restricted(inner, subject) if is_enough and not request.wants_equal_layers else ""
         if isinstance(found, str) or self._least(found[0], ()) > _ROOM * self._bound:
-            found = expressible.restrict(free, subject)
+            found = self._restricted(free, subject)
         if isinstance(found, str):
             return found
         bound = quality.LARGEST if request.at_least else self._bound
@@ -92,20 +93,25 @@ class ModuleSpace:
             self._prefer_usable(subject, request.measure)
         return None
 
+    def _restricted(
+        self, space: Space, subject: Subject, reloads: bool = False
+    ) -> tuple[Space, Blueprint, str | None] | str:
+        found = expressible.restrict(space, subject, reloads)
+        if isinstance(found, str) or space.measure != "parameters":
+            return found
+        # A module keeps the layers that are not traced.
+        elastic = self._free.elastic
+        stored = sum(parameter.numel() for parameter in self._original.pristine.parameters())
+        return dataclasses.replace(found[0], fixed=stored - elastic.cost("parameters", elastic.full())), *found[1:]
+
     def _least(self, space: Space, skipped: Iterable[str] | None = None) -> float:
-        if space.measure == "parameters":  # a module keeps the layers that are not traced
-            elastic, stored = (
-                self._free.elastic,
-                sum(parameter.numel() for parameter in self._original.pristine.parameters()),
-            )
-            space.fixed = stored - elastic.cost("parameters", elastic.full())
         return space.share(space.narrowest(space.elastic.blocks if skipped is None else skipped))
 
     def _prefer_usable(self, subject: Subject, measure: str) -> None:
         elastic = self.space.elastic
         if subject.start.get("own_code") and elastic.streams.isdisjoint(elastic.groups):
             return  # only a narrower stream changes the tensors that from_pretrained computes anew
-        safe = expressible.restrict(self._free, subject, reloads=True)
+        safe = self._restricted(self._free, subject, reloads=True)
         if isinstance(safe, str) or safe[2]:
             return
         if (least := self._least(safe[0])) <= _ROOM * self._bound and measure != "latency":

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Collection, Mapping
 from pathlib import Path
@@ -13,10 +12,11 @@ import torch
 from ..._client.launcher import ConfigurationError
 from ..._job import reference
 from ..._job.copies import copy_of, identity_of, member, tensors_in, unwrapped
-from ..._job.folder import CONSTANTS, LAYERS
+from ..._job.folder import LAYERS
 from ..._runtime.tensor_bytes import bytes_of
 from ..._supernet.torch_saved import read_tensors
-from ..._supernet.weights_file import FILE, write_weights
+from ..._supernet.weights_file import write_weights
+from ..deliver import model_files
 from ..results import folder_of
 from ..split.data import widened
 from ..trace.layers import digest, untraced
@@ -38,15 +38,10 @@ def write_unused(folder: Path, original: torch.nn.Module, traced: Collection[str
     part.replace(folder / _UNUSED)
 
 
-def read_tensors_in(folder: Path) -> dict[str, Any]:
-    files = (folder / name for name in (FILE, CONSTANTS) if (folder / name).exists())
-    return {name: tensor for file in files for name, tensor in read_tensors(file).items()}
-
-
 def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: Any) -> Any:
     """Returns a module that shares nothing with the original."""
-    tensors = read_tensors_in(folder)
-    types = json.loads((folder / LAYERS).read_text(encoding="utf-8")).get("types", {})
+    tensors = model_files.tensors_in(folder)
+    types = model_files.layers_in(folder).get("types", {})
     # The files have all tensors that are traced. The others need the type that they had in the original.
     coarse = {
         identity_of(own): getattr(torch, one)
@@ -66,7 +61,7 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
             f"model is {model!r:.80}. It must be a torch.nn.Module that is built like the original."
         )
     folder = folder_of(run, bound)
-    layers = json.loads((folder / LAYERS).read_text(encoding="utf-8"))
+    layers = model_files.layers_in(folder)
     if "module" not in layers:
         raise ConfigurationError(
             f"{folder / LAYERS} does not say how to change your module. The model is only a graph, or an earlier "

@@ -14,6 +14,8 @@ from torch.nn import functional as F
 
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
+from ..split.data import widened
+from ..trace import arithmetic
 from ..trace.channel_rules import argument_names
 from ..trace.elastic import Elastic
 from ..trace.network import Network
@@ -61,8 +63,9 @@ class Moments:
         gradients: the sum of the products of the gradients of the layer's results, or only the diagonal of that matrix.
     """
 
-    def __init__(self, first: torch.Tensor) -> None:
+    def __init__(self, first: torch.Tensor, products: torch.dtype) -> None:
         """The sums are taken around the mean of the first samples, which keeps their rounding errors small."""
+        self._products = products
         self.mean = first.mean(0)
         self.covariance = first.new_zeros(len(self.mean), len(self.mean))
         self.gradients: Any = 0
@@ -74,14 +77,18 @@ class Moments:
         centred = (samples - self.mean).mul_(roots[:, None])
         for stripe in range(_STRIPES):  # the upper triangle is enough
             start, end = size * stripe // _STRIPES, size * (stripe + 1) // _STRIPES
-            self.covariance[start:end, start:].addmm_(centred[:, start:end].T, centred[:, start:])
+            self.covariance[start:end, start:] += arithmetic.summed_product(
+                centred[:, start:end].T, centred[:, start:], self._products
+            )
         self._sum += roots @ centred
         self._weight += float(weights.sum())
         self._squared_weight += float(weights.norm()) ** 2
 
     def add_gradients(self, gradients: torch.Tensor) -> None:
-        is_small = gradients.shape[1] <= _MOST_CORRELATED_OUTPUTS
-        self.gradients += gradients.T @ gradients if is_small else gradients.square().sum(0)
+        if gradients.shape[1] <= _MOST_CORRELATED_OUTPUTS:
+            self.gradients += arithmetic.summed_product(gradients.T, gradients, self._products)
+        else:
+            self.gradients += gradients.square().sum(0)
 
     @property
     def count(self) -> float:
@@ -143,7 +150,8 @@ class Calibration:
         batches: how many it has read.
     """
 
-    def __init__(self, elastic: Elastic, groups: Collection[str], device: torch.device) -> None:
+    def __init__(self, elastic: Elastic, groups: Collection[str], device: torch.device, products: torch.dtype) -> None:
+        self._device, self._products = device, products
         self.moments: dict[Reader, Moments] = {}
         self.batches = 0
         self._network = Network.sharing(elastic.program, device)
@@ -163,7 +171,9 @@ class Calibration:
                 values[step.name].requires_grad_()
                 seen.append((reader, step, {name: values[name] for name in (step.name, *step.reads())}))
 
-        value = probe(self._network.run(self._network.whole, call, True, masks, watch))
+        with arithmetic.autocast(self._device, self._products):
+            leaves = self._network.run(self._network.whole, call, True, masks, watch)
+        value = probe(widened(leaves))
         results = [values[step.name] for _, step, values in seen]
         has_gradient = bool(results) and getattr(value, "requires_grad", False)
         gradients = (
@@ -174,7 +184,7 @@ class Calibration:
         self.batches += 1
         with torch.no_grad():
             for (reader, step, values), gradient in zip(seen, gradients):
-                self._observe(reader, step, values, gradient.nan_to_num(0, 0, 0), masks)
+                self._observe(reader, step, values, widened(gradient).nan_to_num(0, 0, 0), masks)
 
     @property
     def is_complete(self) -> bool:
@@ -183,7 +193,7 @@ class Calibration:
     def _observe(
         self, reader: Reader, step: Step, values: Mapping[str, Any], gradient: torch.Tensor, masks: Masks
     ) -> None:
-        inputs, weight = values[reader.source], values[reader.weight]
+        inputs, weight = widened(values[reader.source]), values[reader.weight]
         if weight.dim() > 2:
             given = dict(zip(argument_names(step), substitute(step.args, values.__getitem__))) | step.kwargs
             inputs, gradient = (
@@ -206,7 +216,7 @@ class Calibration:
         if not (counting := effects > 0).all():
             samples, effects = samples[counting], effects[counting]
         if len(samples):
-            moments = self.moments.get(reader) or self.moments.setdefault(reader, Moments(samples))
+            moments = self.moments.get(reader) or self.moments.setdefault(reader, Moments(samples, self._products))
             moments.add_gradients(gradients)
             if not moments.is_complete:
                 moments.add(samples, effects)

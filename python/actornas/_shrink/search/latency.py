@@ -21,11 +21,11 @@ from ..deliver.onnx_files import Format, Session
 from ..modules import blueprints
 from ..modules.rebuilding import rebuild
 from ..request import ONNX_RUNTIME
-from ..setup import Setup
 from ..trace.elastic import Shape
 from ..trace.network import Network
-from ..trace.original import Original
-from ..trace.tracing import Program, Step
+from ..trace.preparation import Prepared
+from ..trace.tracing import Step
+from .space import Space
 
 _ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
 # After more calls, a model that just fits into the caches would be faster than it is on other rows.
@@ -43,12 +43,11 @@ class Timer:
         export_seconds: the time that the latest export to ONNX has taken.
     """
 
-    def __init__(self, original: Original, job: Setup, call: Call, whole: Program) -> None:
-        """`whole` is the original's trace, whose tables are not factorized."""
-        self._whole = whole
+    def __init__(self, prepared: Prepared) -> None:
         self.export_seconds = 0.0
-        self.is_onnx = original.request.latency_runtime == ONNX_RUNTIME
-        self._original, self._job, self._call = original, job, call
+        self.is_onnx = prepared.original.request.latency_runtime == ONNX_RUNTIME
+        self._prepared, self._original, self._call = prepared, prepared.original, prepared.timed
+        self._elastic = prepared.space.elastic
 
     def seconds(self, models: Iterable[tuple[torch.nn.Module, Network]]) -> list[float]:
         """Returns the time of the original, and of some models. Each is given as a module and as a network."""
@@ -63,12 +62,12 @@ class Timer:
 
     @functools.cached_property
     def format(self) -> Format:
-        network = Network.sharing(self._job.space.elastic.program, self._original.device)
-        return Format(self._job, network.run(network.whole, self._original.call(self._original.rows(2))))
+        network = Network.sharing(self._elastic.program, self._original.device)
+        return Format(self._prepared, network.run(network.whole, self._original.call(self._original.rows(2))))
 
     def unchanged(self) -> Network:
         """Returns the trace of the original, with its tables as the user has them."""
-        return Network.sharing(self._whole)
+        return Network.sharing(self._prepared.unchanged)
 
     @functools.cached_property
     def _whole_session(self) -> Callable[..., object]:
@@ -79,13 +78,12 @@ class Timer:
         return [seconds / whole for seconds in others]
 
     def _sliced(self, shape: Shape) -> tuple[torch.nn.Module, Network]:
-        original, job = self._original, self._job
-        elastic = job.space.elastic
+        original, elastic, blueprint = self._original, self._elastic, self._prepared.blueprint
         network = Network.sharing(elastic.program, original.device).extract(elastic.variant(shape))
-        if self.is_onnx or not job.blueprint:
+        if self.is_onnx or not blueprint:
             return network, network
         tensors = Network.sharing(elastic.program).part(elastic.variant(shape)).tensors
-        module = rebuild(original.pristine, tensors, blueprints.recipe(job.blueprint, shape))
+        module = rebuild(original.pristine, tensors, blueprints.recipe(blueprint, shape))
         return original.as_traced(module, original.device), network
 
     def _session(self, network: Network) -> Callable[..., object]:
@@ -104,12 +102,11 @@ class Timer:
 
     # ---- estimates
 
-    def fit_times(self) -> None:
-        """Gives the space the time of each layer.
+    def with_times(self, space: Space) -> Space:
+        """Returns a space that has the time of each layer.
 
         The trace shows how the time divides, and the runtime how long it is.
         """
-        space = self._job.space
         flops = functools.partial(space.elastic.costs, "flops")
         ends = space.elastic.full(), space.narrowest(())
         wide, narrow = map(flops, ends)
@@ -136,12 +133,12 @@ class Timer:
         times = {
             step: [fixed[step] - per_growth * slopes[step] * narrow[step], per_growth * slopes[step]] for step in wide
         }
-        space.note(times=times | {"": [of_deep - of_blocks - per_growth * growth(deep), 0]})
+        return space.noting(times=times | {"": [of_deep - of_blocks - per_growth * growth(deep), 0]})
 
     @torch.no_grad()
     def _seconds_of_steps(self, shape: Shape, costly: Mapping[str, float]) -> dict[str, float]:
         """Returns the time of each step that has FLOPs, with that of the cheap steps after it."""
-        elastic, device = self._job.space.elastic, self._original.device
+        elastic, device = self._elastic, self._original.device
         network = Network.sharing(elastic.program, device).extract(elastic.variant(shape))
         ends: list[tuple[str, float]] = []
 
@@ -158,30 +155,32 @@ class Timer:
                 seconds[name] += end - start
         return {step: statistics.median(seconds[step] for seconds in rounds[1:]) for step in costly}
 
-    def corrected(self, bound: float, designs: Callable[[float], dict[str, Choices]]) -> dict[str, Choices]:
-        """Changes what a bound may fill until its best design meets it. Returns the designs that are not too slow.
+    def corrected(
+        self, space: Space, bound: float, designs: Callable[[Space], dict[str, Choices]]
+    ) -> tuple[Space, dict[str, Choices]]:
+        """Changes what a bound may fill until its best design meets it.
+
+        Returns that space, and the designs that are not too slow.
 
         Args:
-            designs: returns those of a bound, beginning with the best.
+            designs: returns those of the bound, beginning with the best.
         """
-        space = self._job.space
         least, is_slow = space.share(space.narrowest(space.dispensable)), self.export_seconds > _QUICK_EXPORT_SECONDS
         target, tolerance = _MARGIN * bound, _TOLERANCE * bound
 
-        def fill(limit: float) -> dict[str, Choices]:
-            space.note(limits={**space.measured.limits, repr(bound): max(least, limit)})
-            return designs(bound)
+        def filled(limit: float) -> Space:
+            return space.noting(limits={**space.measured.limits, repr(bound): max(least, limit)})
 
-        found = fill(target)
+        found = designs(space := filled(target))
         for done in range(_CORRECTIONS_OF_SLOW_EXPORTS if is_slow else _CORRECTIONS):
             best = space.shape(next(iter(found.values())))
             [share] = self._shares([best])
             # A lower limit may have ruled out a slow design, so only the first correction may raise it.
             if share <= target + tolerance and (done or share >= target - tolerance):
                 break
-            found = fill(target - share + space.share(best))
+            found = designs(space := filled(target - share + space.share(best)))
         _, *others = found
         if is_slow or not others:
-            return found
+            return space, found
         shares = dict(zip(others, self._shares(space.shape(found[name]) for name in others)))
-        return {name: choices for name, choices in found.items() if shares.get(name, 0) <= bound}
+        return space, {name: choices for name, choices in found.items() if shares.get(name, 0) <= bound}

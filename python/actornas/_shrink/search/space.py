@@ -40,7 +40,7 @@ class Measured:
     limits: Mapping[str, float] = dataclasses.field(default_factory=dict)
 
 
-@dataclasses.dataclass
+@dataclasses.dataclass(frozen=True)
 class Space:
     """Translates choices.
 
@@ -62,8 +62,8 @@ class Space:
     fixed: float = 0
     measured: Measured = dataclasses.field(default_factory=Measured)
 
-    def note(self, **facts: Any) -> None:
-        self.measured = dataclasses.replace(self.measured, **facts)
+    def noting(self, **facts: Any) -> Space:
+        return dataclasses.replace(self, measured=dataclasses.replace(self.measured, **facts))
 
     def stored(self) -> dict[str, Any]:
         return {"dispensable": self.dispensable, "measured": dataclasses.asdict(self.measured)}
@@ -96,7 +96,7 @@ class Space:
         return {
             SIZE: sorted({*sizes, 1.0}),
             **({_POWER: _POWERS} if self.measured.sensitivities else {}),
-            **({_STREAMS: ["cut", "whole"]} if self.cuts_stream(self.narrowest(())) else {}),
+            **({_STREAMS: ["cut", "whole"]} if self.elastic.cuts_stream(self.narrowest(())) else {}),
             **{_width(group): _FACTORS for group in self.units()},
             **{_block(block): ["keep", "skip"] for block in self.elastic.blocks},
         }
@@ -113,9 +113,9 @@ class Space:
             **{_block(block): "skip" if block in gone else "keep" for block in self.elastic.blocks},
         }
 
-    def design(self, size: float, skipped: Iterable[str] = (), whole: bool = False, by_harm: bool = False) -> Choices:
+    def design(self, size: float, skipped: Iterable[str] = (), whole: bool = False, power: float = 0) -> Choices:
         """Returns all choices of a simple design, whose streams may be whole, and whose widths may follow the harm."""
-        choices = {**self.uniform(size, skipped), _POWER: float(by_harm), _STREAMS: "whole" if whole else "cut"}
+        choices = {**self.uniform(size, skipped), _POWER: float(power), _STREAMS: "whole" if whole else "cut"}
         return {name: choices[name] for name in self.decisions(())}
 
     def sensitivities(self, size: float, harms: Mapping[str, Sequence[float]]) -> dict[str, float]:
@@ -173,10 +173,6 @@ class Space:
         elastic = self.elastic.copy()
         elastic.groups = {name: size for name, size in elastic.groups.items() if name not in elastic.streams}
         return dataclasses.replace(self, elastic=elastic)
-
-    def cuts_stream(self, shape: Shape) -> bool:
-        groups = self.elastic.groups
-        return any(shape.widths[group] < groups[group] for group in self.elastic.streams if group in groups)
 
     def share(self, shape: Shape) -> float:
         if times := self.measured.times:

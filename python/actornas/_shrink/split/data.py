@@ -17,6 +17,8 @@ from ..._supernet.split import Batch, Job, RowKey, Split, like, parts_of
 from ..._supernet.torch_tensors import COARSE
 
 _MOST_HIDDEN_BATCHES = 8
+# The rows of so many minibatches are sorted by length together, and the parts follow each other in this order.
+_SORTED_ORDER = 3, 6, 1, 4, 7, 2, 5, 0
 # No run has this seed. With its own, the held-out rows would be its first minibatches.
 _SEED = -(2**63) - 1
 
@@ -39,12 +41,15 @@ def widened(value: Any) -> Any:
 def without_repeats(parts: dict[str, Any]) -> dict[str, Any]:
     """Drops the repeated texts or pairs of a `train` of which a part validates. They would be in both parts."""
     train = parts["train"]
-    if "valid" in parts or not isinstance(train, list):
+    if "valid" in parts:
         return parts
-    keys = [tuple(row) if isinstance(row, (list, tuple)) else (row,) for row in train]
-    if not all(isinstance(text, str) for key in keys for text in key):
-        return parts
-    return {**parts, "train": list(dict(zip(keys, train)).values())}
+    return {**parts, "train": list(dict(zip(texts, train)).values())} if (texts := _texts_in(train)) else parts
+
+
+def _texts_in(data: object) -> list[tuple[str, ...]]:
+    """Returns the texts of each row, if the data is a list of texts or of pairs."""
+    rows = [tuple(row) if isinstance(row, (list, tuple)) else (row,) for row in data] if isinstance(data, list) else []
+    return rows if all(isinstance(text, str) for row in rows for text in row) else []
 
 
 @dataclasses.dataclass
@@ -55,11 +60,13 @@ class Rows(Data):
         held_out: the rows of `train` that form `valid`.
         most: for some splits, the most rows that the model reads at once.
         widens: whether floats of 16 bits get 32.
+        sorts: whether a minibatch of texts has rows of similar lengths, and so little padding.
     """
 
     held_out: int = 0
     most: Mapping[str, int] = dataclasses.field(default_factory=dict)
     widens: bool = False
+    sorts: bool = False
 
     def splits(self) -> dict[str, Split]:
         given = super().splits()
@@ -78,6 +85,8 @@ class Rows(Data):
                 held = _chunks([numbers[place] for place in rows(_SEED, 0, len(numbers), self.held_out)], size)
             found["valid"] = _HeldOut(train, self.widens, held)
             found["train"] = _Reading(train, self.most.get("train"), self.widens, frozenset(found["valid"].numbers()))
+        if self.sorts and (texts := _texts_in(self.parts["train"])):
+            found["train"] = _Sorted(found["train"], [sum(map(len, row)) for row in texts])
         return {name: found[name] for name in ("train", "valid", "test") if name in found}
 
 
@@ -131,6 +140,23 @@ class _Reading(Split):
     def _read(self, jobs: list[Job]) -> Iterator[Batch]:
         batches = self._whole._read(jobs)
         return map(widened, batches) if self._widens else batches
+
+
+class _Sorted(_Reading):
+    """Has the rows of another split's minibatches, but those of similar lengths together."""
+
+    def __init__(self, whole: Split, lengths: list[int]) -> None:
+        super().__init__(whole, None, False)
+        self._lengths = lengths
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
+        count = len(_SORTED_ORDER)
+        if self.batches_per_pass(batch_size) < 4 * count:  # the same rows would meet again and again
+            return self._whole.rows_of(seed, step, batch_size)
+        first, part = step - step % count, _SORTED_ORDER[step % count]
+        pool = [row for own in range(first, first + count) for row in self._whole.rows_of(seed, own, batch_size)]
+        pool.sort(key=self._lengths.__getitem__)
+        return pool[len(pool) * part // count : len(pool) * (part + 1) // count]
 
 
 class _HeldOut(_Reading):

@@ -33,6 +33,9 @@ class Shape:
     widths: dict[str, int]
     skipped: frozenset[str] = frozenset()
 
+    def __hash__(self) -> int:
+        return hash((frozenset(self.widths.items()), self.skipped))
+
 
 @dataclasses.dataclass(frozen=True)
 class _Block:
@@ -256,6 +259,9 @@ class Elastic:
             *(((group, size, 1),) for group, size, _ in parts),
         ]
         return {length(dim, {}): dim for dim in reversed(meanings)}
+
+    def cuts_stream(self, shape: Shape) -> bool:
+        return any(shape.widths[group] < self.groups[group] for group in self.streams if group in self.groups)
 
     def full(self) -> Shape:
         return Shape(dict(self.groups))

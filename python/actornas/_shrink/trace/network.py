@@ -12,6 +12,7 @@ from torch.utils import _pytree as pytree
 
 from ..._job.calls import Call
 from ..._job.packing import RECURRENT, traced_as
+from . import arithmetic
 from .mappings import plain_call
 from .padding import Masks
 from .tracing import BATCH_NORM, Program, Step, names_in, substitute
@@ -103,7 +104,7 @@ class Network(torch.nn.Module):
         """Returns the leaves of the result.
 
         Args:
-            fast: whether images may lie in memory as suits the convolutions of a CPU.
+            fast: whether the faster kernels may run, and images may lie in memory as suits the convolutions of a CPU.
             masks: if they allow it, linear layers leave out the padding.
             watch: sees each step with its arguments and its result, by name.
         """
@@ -125,6 +126,8 @@ class Network(torch.nn.Module):
         is_linear = step.target == "aten.linear.default" and args[1].dim() == 2
         if is_linear and masks and masks.are_skipped and (real := masks.real(step.name, args[0])) is not None:
             return _linear_at(real, *args)
+        if is_linear and fast and not step.kwargs:
+            return arithmetic.linear(*args)
         if step.target == BATCH_NORM:
             inputs, weight, bias, mean, variance, _, epsilon = args
             # A last batch may have one row.
@@ -166,7 +169,7 @@ class Network(torch.nn.Module):
 def _linear_at(real: Any, inputs: Any, weight: Any, bias: Any = None) -> Any:
     """Computes a linear layer for some of the flattened positions. The others get zeros."""
     rows = inputs.flatten(0, -2)
-    found = torch.nn.functional.linear(rows.index_select(0, real), weight, bias)
+    found = arithmetic.linear(rows.index_select(0, real), weight, bias)
     return found.new_zeros(len(rows), len(weight)).index_copy_(0, real, found).view(*inputs.shape[:-1], -1)
 
 

@@ -43,6 +43,8 @@ _FLOPS_OF_A_BATCH = 1e11
 # valid gets a tenth of train, but no more than these rows, positions with words, and FLOPs for each second of the time.
 _HELD_ROWS, _HELD_POSITIONS, _HELD_FLOPS_PER_SECOND, _LEAST_HELD = 768, 1024, 1.5e9, 8
 _USUAL_SECONDS = 300
+# The error of a comparison follows from how it varies between the batches of valid.
+_LEAST_VALID_BATCHES = 8
 _SHARED_ELEMENTS = 100_000
 _SAMPLES, _TYPICAL = 4, 9
 _BATCHES_OF_WORDS = 200
@@ -215,7 +217,7 @@ class Original:
             self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
         if "valid" not in self.splits:
             self._given_rows = len(set(self.splits["train"].numbers()))
-            self.use(dataclasses.replace(self.data, held_out=self._held_out(self.request.seconds)))
+        self.hold_out(0 if "valid" in self.splits else self._held_out(self.request.seconds))
         if self.is_cheap:
             [batch], taken = self.batches("train", [0]), self.batch_rows()
         began = monotonic()
@@ -223,6 +225,13 @@ class Original:
             self._result(batch)
         wait_for(self.device)
         self.row_seconds = (monotonic() - began) / taken
+
+    def hold_out(self, rows: int) -> None:
+        """Lets so many rows of train validate, or with 0 the user's own."""
+        self.use(dataclasses.replace(self.data, held_out=rows))
+        if not (self.is_cheap or self.has_loss or self.task.evaluate):
+            most = min(self.batch_rows("valid"), math.ceil(self.splits["valid"].size / _LEAST_VALID_BATCHES))
+            self.use(dataclasses.replace(self.data, most={**self.data.most, "valid": most}))
 
     def _accepts(self, rows: Batch, trains: bool) -> bool:
         """Without a loss, only the inputs can spoil a batch."""

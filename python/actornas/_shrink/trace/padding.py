@@ -47,6 +47,15 @@ class Masks:
         self.shape = None if of_input is None else of_input.shape
         self._places: dict[tuple[bool, bool], torch.Tensor] = {}
 
+    @property
+    def real_share(self) -> float:
+        """The share of the input's positions that are no padding."""
+        return 1 if (mask := self._masks[False]) is None else max(float(mask.float().mean()), 0.01)
+
+    def of_input(self, tokens: torch.Tensor) -> torch.Tensor:
+        mask = self._masks[False]
+        return mask if mask is not None and mask.shape == tokens.shape else torch.ones_like(tokens, dtype=torch.bool)
+
     def of_output(self, name: str) -> torch.Tensor | None:
         return self._masks[bool(self._decoder) and not name.startswith("encoder_")]
 

@@ -9,6 +9,7 @@ import os
 import tempfile
 from collections.abc import Mapping
 from time import monotonic
+from typing import Any
 
 import torch
 
@@ -19,54 +20,83 @@ from ..._job.copies import member, tensors_in, unwrapped, without_fast_path
 from ..._job.folder import GRAPH
 from ..._job.outputs import outputs
 from ..deliver import export
-from ..job import Job
+from ..deliver.model_files import Description
+from ..distil.distillation import Goal
+from ..modules.blueprints import Blueprint
 from ..modules.module_space import ModuleSpace, free_space, needs_smaller_tables, whole_layers, whole_text
 from ..repair import calibration
-from ..search.latency import Timer
+from ..search import quality
 from ..search.space import Space
 from . import attention, equivalence, layers, unused_layers, word_tables
 from .elastic import Elastic
 from .goal_check import checked_goal
 from .network import Network
 from .original import Original
-from .tracing import trace
+from .tracing import Program, trace
 
 
-@dataclasses.dataclass
+@dataclasses.dataclass(frozen=True)
 class Prepared:
-    """A model whose search can begin, except for the repair.
+    """A traced model with the architectures that it can have.
 
     Attributes:
-        free: the space of all graphs, of which the job's is a part.
+        free: the space of all graphs, of which `space` is a part.
+        unchanged: the original's trace, whose tables are not factorized.
         quality: the original's numbers on all validation and test data.
+        at_least: the numbers that the user wants, if there is no bound.
+        example: the traced call, on the CPU.
+        real_share: the share of its positions that are no padding.
         timed: the call with which latency is measured.
-        timer: measures with that call.
         small: a call of few rows.
+        seconds: the time that all this has taken, without measuring the quality.
         obstacle: why the results are only graphs, if they are.
         fault_in_use: what the libraries of the model can do only with the original, if anything.
     """
 
     original: Original
-    job: Job
+    goal: Goal
+    space: Space
     free: Space
+    unchanged: Program
+    description: Description
     quality: dict[str, float]
+    at_least: dict[str, float]
+    example: Call
+    real_share: float
     timed: Call
     timed_rows: int
-    timer: Timer
     small: Call
-    tracing_seconds: float
+    seconds: float
     obstacle: str | None
     fault_in_use: str | None
 
-    def traced_names(self) -> set[str]:
-        """Returns the tensors that the call uses, also by their names in the user's model."""
-        return {*self.job.space.elastic.program.tensors, *(f"{path}.weight" for path in self.original.tables)}
+    @property
+    def blueprint(self) -> Blueprint | None:
+        return self.description.blueprint
+
+    @property
+    def is_timed(self) -> bool:
+        return self.original.request.measure == "latency"
+
+    @property
+    def share_name(self) -> str:
+        return f"{self.original.request.measure}_share"
+
+    @property
+    def has_equal_layers(self) -> bool:
+        """Whether only the default has given all layers of a model of transformers the same sizes."""
+        return bool(self.blueprint and self.blueprint["by_config"]) and self.original.request.equal_layers is None
 
     def whole(self) -> str:
-        return whole_text(self.original.pristine, self.job.space.elastic)
+        return whole_text(self.original.pristine, self.space.elastic)
 
     def whole_layers(self) -> dict[str, list[str]]:
-        return whole_layers(self.original.pristine, self.job.space.elastic)
+        return whole_layers(self.original.pristine, self.space.elastic)
+
+
+def traced_names(original: Original, elastic: Elastic) -> set[str]:
+    """Returns the tensors that the call uses, also by their names in the user's model."""
+    return {*elastic.program.tensors, *(f"{path}.weight" for path in original.tables)}
 
 
 def prepare(original: Original) -> Prepared:
@@ -75,54 +105,48 @@ def prepare(original: Original) -> Prepared:
 
 
 def _prepare(original: Original) -> Prepared:
-    request, samples = original.request, original.samples()
-    first = original.call(*original.batches("train", [0]))
-    rows = original.rows_in(first, original.batch_rows())
+    began, samples = monotonic(), original.samples()
+    [first] = original.batches("train", [0])
     # torch.export fixes each size that is 1.
-    example, example_rows = (first, rows) if rows > 1 else (original.call(original.rows(3)), 3)
-    began = monotonic()
+    rows = original.rows_in(original.call(first), original.batch_rows())
+    batch, rows = (first, rows) if rows > 1 else (original.rows(3), 3)
+    example = original.call(batch)
     elastic, small = _traced(original, example, samples)
-    seconds = monotonic() - began
-    whole = elastic.program
+    unchanged = elastic.program
     if needs_smaller_tables(original, free_space(original, elastic.copy())):
         elastic = _with_smaller_tables(original, elastic, example, samples)
     goal = checked_goal(original, elastic)
     free = free_space(original, elastic)
     choice = ModuleSpace(original, free, small)
-    space = choice.space
-    [batch] = original.batches("train", [0], original.checked_rows)
-    call = original.call(batch)
-    space.dispensable = calibration.dispensable(space.elastic, call, goal.padding.masks(call, batch))
+    [few] = original.batches("train", [0], original.checked_rows)
+    call = original.call(few)
+    blocks = calibration.dispensable(choice.space.elastic, call, goal.padding.masks(call, few))
+    space = dataclasses.replace(choice.space, dispensable=blocks)
+    on_cpu = example.each(torch.Tensor.cpu)
+    _try_result(original, space, on_cpu, samples)
+    seconds = monotonic() - began
 
+    numbers = original.numbers()
+    at_least = quality.least_values(original.request.at_least, numbers)
     timed, timed_rows = original.timed_call()
-    job = Job(
-        space,
-        goal.task,
-        original.data,
-        example.each(torch.Tensor.cpu),
-        goal.comparison,
-        goal.padding,
-        goal.has_loss,
-        is_timed=request.measure == "latency",
+    return Prepared(
+        original=original,
+        goal=goal,
+        space=space,
+        free=free,
+        unchanged=unchanged,
+        description=_description(original, space.elastic, choice.blueprint, rows, numbers, at_least),
+        quality=numbers,
+        at_least=at_least,
+        example=on_cpu,
+        real_share=goal.padding.masks(example, batch).real_share,
+        timed=timed,
+        timed_rows=timed_rows,
+        small=small,
+        seconds=seconds,
+        obstacle=choice.obstacle,
+        fault_in_use=choice.fault_in_use,
     )
-    job.bounds, job.blueprint, job.rows = list(request.bounds), choice.blueprint, example_rows
-    job.amounts = list(request.amounts)
-    prepared = Prepared(
-        original,
-        job,
-        free,
-        original.numbers(),
-        timed,
-        timed_rows,
-        Timer(original, job, timed, whole),
-        small,
-        seconds,
-        choice.obstacle,
-        choice.fault_in_use,
-    )
-    _describe(prepared)
-    _try_result(prepared, samples)
-    return prepared
 
 
 def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> tuple[Elastic, Call]:
@@ -170,34 +194,41 @@ def _with_smaller_tables(original: Original, whole: Elastic, example: Call, samp
     return whole
 
 
-def _describe(prepared: Prepared) -> None:
-    """Gives the job what layers.json says about the original."""
-    job, model, given = prepared.job, prepared.original.pristine, prepared.original.given
-    elastic, program = job.space.elastic, job.space.elastic.program
+def _description(
+    original: Original,
+    elastic: Elastic,
+    blueprint: Blueprint | None,
+    rows: int,
+    numbers: Mapping[str, float],
+    at_least: Mapping[str, float],
+) -> Description:
+    model, given, tensors = original.pristine, original.given, elastic.program.tensors
     costs = {
-        "flops": elastic.cost("flops", elastic.full()) / job.rows,
+        "flops": elastic.cost("flops", elastic.full()) / rows,
         "parameters": sum(parameter.numel() for parameter in given.parameters()),
     }
-    traced = prepared.traced_names()
-    shapes = {name: list(parameter.shape) for name, parameter in given.named_parameters() if name in traced}
-    finite = {name: value for name, value in prepared.quality.items() if math.isfinite(value)}
-    unused = {name: layers.digest(tensor) for name, tensor in layers.untraced(model, program.tensors).items()}
-    job.original = {"numbers": finite | costs, "shapes": shapes, "unused": unused}
-    job.added = sum(parameter.numel() for parameter in model.parameters()) - round(costs["parameters"])
-    job.layers = dict(layers.widths(model, program.tensors))
+    traced = traced_names(original, elastic)
+    facts = {
+        "numbers": {name: value for name, value in numbers.items() if math.isfinite(value)} | costs,
+        "shapes": {name: list(parameter.shape) for name, parameter in given.named_parameters() if name in traced},
+        "unused": {name: layers.digest(tensor) for name, tensor in layers.untraced(model, tensors).items()},
+    }
+    untraced = sum(parameter.numel() for parameter in model.parameters()) - elastic.cost("parameters", elastic.full())
+    goal: dict[str, Any] = {"amounts": list(original.request.amounts), "at_least": at_least}
+    stated = {name: value for name, value in goal.items() if value}
+    return Description(blueprint, facts, dict(layers.widths(model, tensors)), rows, untraced, stated)
 
 
-def _try_result(prepared: Prepared, samples: Mapping[str, Call]) -> None:
+def _try_result(original: Original, space: Space, example: Call, samples: Mapping[str, Call]) -> None:
     """Saves a smaller model and runs its file on each size of batch, as the end of the search will."""
-    original, job = prepared.original, prepared.job
-    elastic, whole = job.space.elastic, Network.sharing(job.space.elastic.program, original.device)
+    elastic, whole = space.elastic, Network.sharing(space.elastic.program, original.device)
     # Each further layer of a costly model would take time, and show nothing new.
-    tried = job.space.shape(job.space.uniform(0.25)) if original.is_cheap else job.space.narrowest(elastic.blocks[1:])
+    tried = space.shape(space.uniform(0.25)) if original.is_cheap else space.narrowest(elastic.blocks[1:])
     doing = "be saved"
     try:
         with tempfile.TemporaryDirectory() as folder, torch.no_grad():
             path = os.path.join(folder, GRAPH)
-            export.save(whole.extract(elastic.variant(tried)), elastic.program, job.example, path)
+            export.save(whole.extract(elastic.variant(tried)), elastic.program, example, path)
             result = export.load(path, elastic.program.output_form, elastic.program.attributes, original.device)
             for name, call in samples.items():
                 doing = f"read a batch of {name}"
