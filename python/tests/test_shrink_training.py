@@ -1,6 +1,7 @@
 """The plan of shrink, its arithmetic and optimizer, how it decides under noise, and how a finished run trains on."""
 
 import dataclasses
+import functools
 import json
 import time
 import unittest
@@ -28,6 +29,9 @@ from torch import nn
 from torch.nn import functional as F
 
 CPU = torch.device("cpu")
+
+
+Convolution = functools.partial(nn.Conv1d, kernel_size=1)
 
 
 def costly():
@@ -204,7 +208,7 @@ class TrainingTest(unittest.TestCase):
 
 
 class NoiseTest(unittest.TestCase):
-    def test_a_design_replaces_the_simpler_one_only_by_a_lead_above_its_paired_error(self):
+    def test_a_design_replaces_the_usual_one_only_by_a_lead_above_its_paired_error(self):
         prepared = prepare(trained(), None, X[:64])
         usual, other = prepared.space.design(0.5), prepared.space.design(0.4)
         for batches, expected in ([0.1, 5.3, 9.3], usual), ([0.95, 4.95, 8.95], other):
@@ -218,6 +222,17 @@ class NoiseTest(unittest.TestCase):
 
             with mock.patch.object(Designs, "measured", side_effect=measured.get):
                 self.assertIs(prepared.designs._clearly_best(prepared.space, [usual, other]), expected)
+
+    def test_without_a_clear_lead_linear_layers_follow_their_sensitivity_and_convolutions_stay_uniform(self):
+        for layer, shape, expected in (nn.Linear, (8,), "sensitivity"), (Convolution, (8, 5), "uniform pruning"):
+            model = nn.Sequential(layer(8, 32), nn.ReLU(), layer(32, 32), nn.ReLU(), layer(32, 3), nn.Flatten())
+            prepared = prepare(model, None, torch.randn(64, *shape))
+            space = prepared.space.noting(sensitivities={"0": 2.0, "2": 0.5})
+
+            with mock.patch.object(Designs, "measured", return_value=Measurement({"loss": 1.0})):
+                found = list(prepared.designs.within(space, 0.5))
+
+            self.assertEqual((found[0], len(found)), (expected, 2))
 
 
 @mock.patch.object(plan, "require_time")  # a busy machine must not fail these short calls

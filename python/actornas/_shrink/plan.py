@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import dataclasses
+import itertools
 import math
 import statistics
+from collections.abc import Iterator
 from time import monotonic
 
 import torch
@@ -77,6 +79,14 @@ class Effort:
 
     batches: float = math.inf
     seconds: float = math.inf
+
+    def numbers(self) -> Iterator[int]:
+        """Counts the batches of the work, of which there is at least one."""
+        end = monotonic() + self.seconds
+        for number in itertools.count():
+            yield number
+            if number + 1 >= self.batches or monotonic() > end:
+                return
 
 
 @dataclasses.dataclass(frozen=True)

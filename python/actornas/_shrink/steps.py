@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import dataclasses
 import functools
-import math
+import itertools
 from collections.abc import Iterator
-from time import monotonic
 
 from .._client.status_line import step
 from .._client.wording import relative
@@ -31,7 +30,8 @@ from .trace import amounts
 from .trace.original import Original
 from .trace.preparation import Prepared, prepare
 
-_BATCHES_WITH_GRADIENTS = 12
+# Groups without a repair are ordered on so many batches, but in at most this share of the calibration's time.
+_BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS = 12, 0.15
 
 
 def shrink(request: Request) -> SmallerModels:
@@ -111,19 +111,18 @@ def calibrate(prepared: Prepared, chosen: Plan) -> tuple[Students, int]:
     fitted = least_squares.repair_of(prepared.free.elastic, calibration.moments, inner)
 
     others = [group for group in elastic.groups if group not in fitted.orders]
-    batches = original.batches("train", range(_BATCHES_WITH_GRADIENTS), original.checked_rows)
+    numbers = plan.Effort(_BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS * chosen.calibration.seconds).numbers()
+    batches = original.batches("train", numbers, original.checked_rows)
     orders = least_squares.orders_by_gradient(elastic, others, teacher.effect, batches, original.device)
     return Students(elastic, Repair(fitted.orders | orders, fitted.harms, fitted.fits), chosen.is_brief), rows
 
 
 def _calibrated(original: Original, effort: plan.Effort) -> Iterator[tuple[Batch, int]]:
     """Yields at least one batch, and at most one pass. Each comes with its rows."""
-    train, size, end = original.splits["train"], original.data.batch_size, monotonic() + effort.seconds
-    for number in range(math.ceil(min(effort.batches, train.batches_per_pass(size)))):
+    train, size = original.splits["train"], original.data.batch_size
+    for number in itertools.islice(effort.numbers(), train.batches_per_pass(size)):
         [batch] = original.batches("train", [number], original.most_rows)
         yield batch, len(train.rows_of(original.seed, number, size)[: original.most_rows])
-        if monotonic() > end:
-            return
 
 
 def job_of(prepared: Prepared, chosen: Plan, students: Students, start: Start, run: launch.Run) -> Job:

@@ -141,9 +141,10 @@ class Designs:
         return dataclasses.replace(space, dispensable=sorted(harms, key=harms.__getitem__))
 
     def within(self, space: Space, bound: float) -> dict[str, Choices]:
-        """Returns the simple ways to meet a bound, by name. The first is the simplest that no other clearly beats."""
+        """Returns the simple ways to meet a bound, by name. The first is the usual one, or has clearly beaten it."""
         is_whole = space.fits(bound, (), whole_streams=True)
-        by_harm = [space.design(bound, (), is_whole, power) for power in _POWERS if space.fits(bound, ())]
+        powers = _POWERS if self._trusts_harms else _POWERS[:1]
+        by_harm = [space.design(bound, (), is_whole, power) for power in powers if space.fits(bound, ())]
         found = {
             UNIFORM: _fitted(space, bound, []),
             INNER: _fitted(space, bound, [], whole=True),
@@ -154,8 +155,16 @@ class Designs:
         for name, choices in found.items():
             if choices:
                 distinct.setdefault(space.shape(choices), (name, choices))
-        best = self._clearly_best(space, [choices for _, choices in distinct.values()])
+        usual = BY_HARM if self._trusts_harms else UNIFORM
+        usual_first = sorted(distinct.values(), key=lambda design: design[0] != usual)
+        best = self._clearly_best(space, [choices for _, choices in usual_first])
         return dict(sorted(distinct.values(), key=lambda design: design[1] is not best))
+
+    @property
+    def _trusts_harms(self) -> bool:
+        """The estimates beat uniform sizes for linear layers, but not for the overlapping windows of convolutions."""
+        tensors, fits = self._students.elastic.program.tensors, self._students.repair.fits
+        return 2 * sum(tensors[fit.reader.weight].dim() == 2 for fit in fits) > len(fits)
 
     def _clearly_best(self, space: Space, designs: Sequence[Choices]) -> Choices:
         """A later design replaces the best so far only if its lead exceeds the error of that lead."""

@@ -35,7 +35,7 @@ _KIND = Kind("shrink", "actornas._shrink.job")
 _TRIALS_PER_EPOCH = 20
 # The search ends after so many trials for each decision without a better one, but no sooner than after the least.
 _PATIENCE_PER_DECISION, _LEAST_PATIENCE = 3, 40
-# The workers of one model average their weights after so many steps, with this momentum.
+# The workers of one model average their weights after so many steps, with this momentum. Muon would overshoot.
 _TEAM_PERIOD, _TEAM_MOMENTUM = 20, 0.6
 # The most trials that run at once.
 _MOST_RUNNING = 256
@@ -158,7 +158,7 @@ def _fitted_keys(job: Job) -> dict[str, Any]:
         "finals.halving-share": 0.2,
         "finals.minibatches": job.plan.steps,
         "finals.average-every": _TEAM_PERIOD,
-        "supernet.team-momentum": _TEAM_MOMENTUM,
+        "supernet.team-momentum": 0 if job.plan.optimizer.muon_period else _TEAM_MOMENTUM,
     }
 
 
