@@ -15,16 +15,14 @@ import re
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import actornas
 import torch
-from actornas._shrink.network import Network
-from actornas._shrink.search import Search
-from actornas._shrink.setup import Setup
-from actornas._supernet.recipe import Choices
+from actornas._supernet.server import Server
 from published_tasks import TASKS, Batch, Task
 from torch import Tensor, nn
 
@@ -252,11 +250,6 @@ def distance_of(task: Task, own: Tensor, original: Tensor) -> float:
     return sum(float(task.distance(part, other)) * len(part) for part, other in parts) / len(own)
 
 
-def repaired(job: Setup, choices: Choices) -> nn.Module:
-    """Returns a model of shrink as it is before its distillation."""
-    return job.student(Network.sharing(job.space.elastic.program), job.space.shape(choices))
-
-
 class Memory(threading.Thread):
     """Watches the sum of the resident memory of this process and of its children, such as nas."""
 
@@ -276,26 +269,18 @@ class Memory(threading.Thread):
             time.sleep(1)
 
 
-def main(name: str, method: str, seed: int, data: Path, folder: Path, given: list[float]) -> None:
-    task: Task = TASKS[name](data)
-    seconds = given[0] if given else task.seconds
-    torch.manual_seed(seed)
-    start = time.monotonic()
-    found: dict[str, object] = {}
-    if method == "shrink":
-        memory = Memory(daemon=True)
-        memory.start()
-        ready, fits = list[Setup](), folder / f"{name}-{seed}.fits"
+def shrunk(task: Task, seed: int, seconds: float, where: dict[str, Any]) -> tuple[nn.Module, dict[str, Any]]:
+    """Returns the model of actornas.shrink, and what the call has taken. Any release runs this."""
+    memory, start, in_steps, train = Memory(daemon=True), time.monotonic(), list[float](), Server._train
+    memory.start()
 
-        def run(
-            search: Search, *arguments: object, usual: Callable[..., actornas.Trials] = Search.run
-        ) -> actornas.Trials:
-            ready.append(search._job)
-            torch.save(search._job.repair, fits)  # the call frees them, and memory is measured
-            return usual(search, *arguments)
+    def timed(server: Server, steps: list[dict[str, Any]]) -> dict[str, Any]:
+        began, answer = time.monotonic(), train(server, steps)
+        in_steps.append(time.monotonic() - began)
+        return answer
 
-        Search.run = run  # type: ignore[method-assign,assignment]
-        [small] = actornas.shrink(
+    with mock.patch.object(Server, "_train", timed):
+        models = actornas.shrink(
             task.model,
             train=task.train,
             collate=task.collate,
@@ -305,19 +290,19 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
             flops=task.bound,
             time=seconds,
             seed=seed,
-            settings={"run.directory": str(folder / "runs")},
+            **where,
         )
-        found["seconds"] = time.monotonic() - start
-        found |= {"GiB": memory.peak, "design": small.method}
-        student, [job] = small.load(), ready
-        job.repair = torch.load(fits, weights_only=False)
-        fits.unlink()
-        chosen = json.loads(small.path.with_name("architecture.json").read_text(encoding="utf-8"))
-        found["trials"] = sum(row["stage"] == "controller" for row in actornas.load(small.path.parents[1]))
-        for sizes, choices in {"chosen": chosen, "uniform": job.space.design(task.bound)}.items():
-            found[sizes] = distance_of(
-                task, tested(task, repaired(job, choices)), expected(task, folder / f"{name}.pt")
-            )
+    taken = {"seconds": time.monotonic() - start, "training": sum(in_steps), "GiB": memory.peak}
+    return models[0].load(), {**taken, "design": models[0].method, **models[0].repaired}
+
+
+def main(name: str, method: str, seed: int, data: Path, folder: Path, given: list[float]) -> None:
+    task: Task = TASKS[name](data)
+    seconds = given[0] if given else task.seconds
+    torch.manual_seed(seed)
+    found: dict[str, Any] = {}
+    if method == "shrink":
+        student, found = shrunk(task, seed, seconds, {"settings": {"run.directory": str(folder / "runs")}})
     else:
         rate, streams = given[1:] or SETTINGS[name][method]
         rows = batches(task, seed)

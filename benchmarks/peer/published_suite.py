@@ -9,10 +9,11 @@ FOLDER keeps the result of each call, so a repeated suite goes on.
 
 import itertools
 import json
+import os
 import queue
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -21,34 +22,35 @@ TASKS = "distilbert", "minilm", "smollm2", "resnet18", "dinov2"
 RIVALS = "layers", "torch-pruning"
 
 
-def main(data: Path, folder: Path, is_smoke: bool) -> None:
-    cores: queue.SimpleQueue[int] = queue.SimpleQueue()
-    for core in 0, 1:
-        cores.put(core)
+_CORES: queue.SimpleQueue[int] = queue.SimpleQueue()
+for _core in 0, 1:
+    _CORES.put(_core)
 
+
+def called(file: Path, arguments: Sequence[object], variables: Mapping[str, str] | None = None) -> Any:
+    """Returns the result of published.py on a free core, which a file keeps. It is empty if the time is too short."""
+    if not file.exists():
+        core, script = _CORES.get(), Path(__file__).with_name("published.py")
+        command = ["taskset", "--cpu-list", core, sys.executable, script, *arguments]
+        try:
+            ended = subprocess.run(
+                [*map(str, command)],
+                capture_output=True,
+                text=True,
+                check=False,
+                env={**os.environ, **(variables or {})},
+            )
+        finally:
+            _CORES.put(core)
+        if ended.returncode and "which is too short" not in ended.stderr:
+            raise RuntimeError(ended.stderr)
+        file.write_text("{}" if ended.returncode else ended.stdout.splitlines()[-1], encoding="utf-8")
+    return json.loads(file.read_text(encoding="utf-8"))
+
+
+def main(data: Path, folder: Path, is_smoke: bool) -> None:
     def measure(task: str, seed: int, method: str) -> Any:
-        file = folder / f"{task}-{seed}-{method}.json"
-        if not file.exists():
-            core, script = cores.get(), Path(__file__).with_name("published.py")
-            command = [
-                "taskset",
-                "--cpu-list",
-                core,
-                sys.executable,
-                script,
-                task,
-                method,
-                seed,
-                data,
-                folder,
-                *[45] * is_smoke,
-            ]
-            try:
-                printed = subprocess.run([*map(str, command)], stdout=subprocess.PIPE, text=True, check=True).stdout
-            finally:
-                cores.put(core)
-            file.write_text(printed.splitlines()[-1], encoding="utf-8")
-        return json.loads(file.read_text(encoding="utf-8"))
+        return called(folder / f"{task}-{seed}-{method}.json", [task, method, seed, data, folder, *[60] * is_smoke])
 
     def compare(task: str) -> Iterator[tuple[int, dict[str, Any]]]:
         rivals: Sequence[str] = RIVALS
@@ -67,7 +69,7 @@ def main(data: Path, folder: Path, is_smoke: bool) -> None:
         numbers |= {"original's score": ours["original"]} | {
             f"score of {method}": result["score"] for method, result in found.items()
         }
-        numbers |= {"trials": ours["trials"], "before distillation": ours["chosen"], "uniform sizes": ours["uniform"]}
+        numbers |= {"before distillation, on valid": ours["chosen"], "uniform sizes": ours["uniform"]}
         numbers |= {"share of the time": ours["seconds"] / ours["allowed"], "GiB": ours["GiB"]}
         print(json.dumps({"task": task, "seed": seed, "numbers": numbers}))
 

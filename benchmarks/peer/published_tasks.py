@@ -5,7 +5,6 @@ import csv
 import lzma
 import math
 import random
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -37,6 +36,9 @@ class Task(abc.ABC):
     bound: float
     seconds: float
     kind, pooled, rows = "logits", False, 16
+
+    @abc.abstractmethod
+    def __init__(self, data: Path) -> None: ...
 
     @abc.abstractmethod
     def collate(self, rows: list[Example]) -> Batch: ...
@@ -133,13 +135,12 @@ class Language(Task):
     The score is the perplexity of 32 rows.
     """
 
-    bound, seconds, rows = 0.7, 240, 2
+    bound, seconds, rows, name = 0.7, 240, 2, "HuggingFaceTB/SmolLM2-135M-Instruct"
 
     def __init__(self, data: Path) -> None:
-        name = "HuggingFaceTB/SmolLM2-135M-Instruct"
-        self.model = transformers.AutoModelForCausalLM.from_pretrained(name, dtype=torch.float32)
+        self.model = transformers.AutoModelForCausalLM.from_pretrained(self.name, dtype=torch.float32)
         self.model.config.use_cache = False
-        tokenizer = transformers.AutoTokenizer.from_pretrained(name)
+        tokenizer = transformers.AutoTokenizer.from_pretrained(self.name)
 
         def read(split: str) -> list[Tensor]:
             with lzma.open(data / f"wikitext-2/{split}.txt.xz", "rt", encoding="utf-8") as text:
@@ -158,6 +159,44 @@ class Language(Task):
 
     def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [model.model.layers]
+
+
+class OlderLanguage(Language):
+    """DistilGPT2 on the same rows. Nothing is tuned on it."""
+
+    seconds, name = 150, "distilbert/distilgpt2"
+
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
+        return [model.transformer.h]
+
+
+class Reranking(Task):
+    """ms-marco-MiniLM-L6-v2 on the pairs of STS-B. Nothing is tuned on it. The score is Spearman's correlation."""
+
+    bound, seconds, kind = 0.25, 120, "values"
+
+    def __init__(self, data: Path) -> None:
+        name = "cross-encoder/ms-marco-MiniLM-L6-v2"
+        self.model = transformers.AutoModelForSequenceClassification.from_pretrained(name).eval()
+        self.tokenizer = transformers.AutoTokenizer.from_pretrained(name)
+        pairs = table(data / "stsb/test.csv")
+        self.test, self._gold = [(row[0], row[1]) for row in pairs], [float(row[2]) for row in pairs]
+        self.train = sorted({(row[0], row[1]) for row in table(data / "stsb/train.csv")} - {*self.test})
+
+    def collate(self, rows: list[tuple[str, str]]) -> Batch:
+        return dict(self.tokenizer(*map(list, zip(*rows)), padding=True, truncation=True, return_tensors="pt"))
+
+    def length(self, row: tuple[str, str]) -> int:
+        return sum(map(len, row))
+
+    def distance(self, own: Tensor, original: Tensor) -> Tensor:
+        return F.mse_loss(own, original)
+
+    def score(self, outputs: Tensor) -> float:
+        return 100 * float(spearmanr(outputs[:, 0], self._gold)[0])
+
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
+        return [model.bert.encoder.layer]
 
 
 class Pictures(Task):
@@ -235,10 +274,12 @@ class Features(Pictures):
         return [model.encoder.layer]
 
 
-TASKS: dict[str, Callable[[Path], Task]] = {
+TASKS: dict[str, type[Task]] = {
     "distilbert": Sentiment,
     "minilm": Embedding,
     "smollm2": Language,
     "resnet18": Classes,
     "dinov2": Features,
+    "reranker": Reranking,
+    "distilgpt2": OlderLanguage,
 }
