@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.Effects;
+import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
