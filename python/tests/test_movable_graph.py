@@ -105,8 +105,8 @@ class MovableGraphTest(unittest.TestCase):
         layers = nn.Linear(8, 8), nn.Linear(8, 8), nn.LSTM(8, 8, batch_first=True), nn.Linear(8, 3)
         prepared = custom(forward, *layers, shape=(5, 8))
 
-        program = prepared.job.space.elastic.program
-        export.save(export.Network(program).eval(), program, prepared.job.example, str(self.path))
+        program = prepared.space.elastic.program
+        export.save(export.Network(program).eval(), program, prepared.example, str(self.path))
 
         self.assert_moves(X, prepared.original.module(X))
 
