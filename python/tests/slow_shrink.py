@@ -1,10 +1,14 @@
 """Shrinks models of libraries, with several workers, after an interruption, and on a cluster."""
 
+import contextlib
 import os
 import signal
 import sys
+import tempfile
 import threading
+import time
 import warnings
+from pathlib import Path
 from unittest import mock
 
 import actornas
@@ -12,12 +16,14 @@ import shrink_models
 import torch
 from actornas._job.launch import Launch
 from actornas._shrink.deliver import export
+from actornas._shrink.plan import Division
 from actornas._shrink.search import quality
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
 from shrink_case import X, shrink, steady_steps, trained
 from test_shrink_modules import ModuleCase
+from test_shrink_shards import divided
 from torch.utils.data import DataLoader, TensorDataset
 
 
@@ -184,3 +190,34 @@ class ClusterShrinkTest(ClusterCase):
         self.assertEqual(len(list(self.home.glob(f"runs/{models.folder.name}/data/*.zip"))), 1)
         self.assertTrue(models[0].path.is_relative_to(self.folder))
         self.assertEqual(actornas.restore(models.folder, trained(), bound=0.2)(X).shape, (1200, 3))
+
+    def test_a_node_that_dies_in_the_calibration_costs_only_its_shard(self):
+        log = self.folder / "reads"
+
+        def outputs(model, rows):
+            """The second node joins meanwhile, and dies in its first shard."""
+            if os.getenv("NAS_TRIAL_DIRECTORY") and (shard := actornas.choices().get("shard")) is not None:
+                with log.open("a") as file:
+                    print(shard, os.getenv("DOOMED", "first"), file=file)
+                while os.getenv("DOOMED") or "second" not in log.read_text():
+                    time.sleep(0.1)
+            return model(rows)
+
+        def join_and_die():
+            self.wait_until(log.exists)
+            with contextlib.ExitStack() as stack:
+                home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+                self.start_node(stack, home, "worker", 0, 0, DOOMED="second")
+                self.wait_until(lambda: "second" in log.read_text())
+
+        threading.Thread(target=join_and_die, daemon=True).start()
+        with divided(Division(2, parts=4)), warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            settings = {"search.epochs": 1, "evaluation.command": sys.executable}
+            data = {"loss": None, "train": X[:1000], "valid": X[1000:], "outputs": outputs, "distill": "logits"}
+            models = shrink(trained(), flops=0.5, cluster=self.cluster, settings=settings, **data)
+
+        reads = {tuple(line.split()) for line in log.read_text().splitlines()}
+        self.assertEqual(sorted(node for _, node in reads), ["first"] * 4 + ["second"])
+        self.assertIn("The repair has read", repr(models))
+        self.assertEqual(list(self.home.glob("runs/calibration-*")), [])

@@ -64,7 +64,7 @@ class PlanTest(unittest.TestCase):
         self.assertTrue(0.6 * 300 < one.steps * step < 300 - one.calibration.seconds - one.closing)
         self.assertGreater(two.steps, 1.5 * one.steps)
         self.assertRegex(
-            two.text(CPU), r"2 workers: calibrate for up to \d+s.* Muon for about [\d,]+ steps of 8 varied"
+            two.text(CPU), r"2 workers: calibrate .*for up to \d+s.* Muon for about [\d,]+ steps of 8 varied"
         )
 
     def test_a_short_training_gets_smaller_batches_and_no_varied_rows(self):
@@ -73,11 +73,24 @@ class PlanTest(unittest.TestCase):
         self.assertLess(short.rows, 8)
         self.assertIsNone(short.augmentation)
 
+    def test_the_workers_calibrate_only_if_that_ends_sooner(self):
+        with mock.patch("os.cpu_count", return_value=16), mock.patch("torch.get_num_threads", return_value=1):
+            alone, short, long = self.plan(300), self.plan(22, workers=4), self.plan(300, workers=4)
+
+        self.assertEqual([own.division.shards for own in (alone, short, long)], [1, 1, 8])
+        self.assertLess(long.calibration.seconds, alone.calibration.seconds / 3)
+        self.assertIn("calibrate 8 shards", long.text(CPU))
+
+    def test_layers_get_owners_if_the_sums_are_too_large_to_send(self):
+        divisions = [plan.Division.among(8, size, batches=100) for size in (1e8, 1e9, 1e10)]
+
+        self.assertEqual([(own.parts, own.owners) for own in divisions], [(16, 1), (2, 4), (1, 8)])
+
     def test_each_worker_gets_a_gpu_of_its_own(self):
         def devices(workers, gpus, device):
             request = mock.Mock(cluster=None, keys={"workers.count": workers})
             with mock.patch("torch.cuda.device_count", return_value=gpus):
-                return launch._own_gpus(request, torch.device(device)).get("workers.devices")
+                return launch.own_gpus(request, torch.device(device)).get("workers.devices")
 
         self.assertEqual(devices(2, 3, "cuda:1"), ["gpu:1", "gpu:2", "gpu:0"])
         self.assertEqual([devices(1, 3, "cuda:1"), devices(2, 1, "cuda"), devices(2, 3, "cpu")], [None] * 3)

@@ -26,6 +26,8 @@ from .results import Trials, load, warn_of_stored, with_last_failure
 
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
+# A stopped search needs a moment to end.
+_REMOVALS = 3
 _OPEN = ("queued", "running", "paused")
 
 
@@ -103,6 +105,14 @@ def hashes_of_files(keys: Mapping[str, object]) -> dict[str, str]:
 
 def require_reachable(cluster: str) -> None:
     _shown(cluster, secrets.token_hex(8))
+
+
+def discard(cluster: str, name: str) -> None:
+    """Deletes a search, if the cluster has it. One that is still open is stopped first."""
+    for _ in range(_REMOVALS):
+        if call("rm", "--yes", f"--core={cluster}", "--", name).returncode in (0, _MISSING):
+            return
+        call("stop", f"--core={cluster}", name)
 
 
 def workers_of(cluster: str) -> int:

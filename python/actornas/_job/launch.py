@@ -25,14 +25,15 @@ from .._function.server import COMMAND
 from . import job_file
 from .folder import DATA, FETCHED
 from .task import Data
-from .worker import Job, JobCalls
+from .worker import Job, JobCalls, TrialCalls
 
 
 class Kind(NamedTuple):
-    """The user's function, and the module that a node runs for it."""
+    """The user's function, and what serves its job: a module on a node, and a class on this machine."""
 
     function: str
     module: str
+    calls: type[TrialCalls] = JobCalls
 
 
 def stem_of(kind: Kind, data: Data, known: inputs.Inputs, stated: Mapping[str, Any], cluster: str | None) -> str:
@@ -74,20 +75,22 @@ class Launch:
         self.fitted["facts.caller"] = f"actornas.{self._kind.function}"
         if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
             self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
+        with known.in_use():
+            trials = self.run(keys, stem, cluster, recipe)
+        self._raised.raise_doubts(trials.doubts)
+        return trials
+
+    def run(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str = "") -> Trials:
         try:
-            with known.in_use():
-                if cluster is None:
-                    trials = self._search_here(keys, stem, recipe)
-                else:
-                    trials = self._search_on(cluster, keys, stem, recipe)
+            if cluster is None:
+                return self._search_here(keys, stem, recipe)
+            return self._search_on(cluster, keys, stem, recipe)
         except SearchError as error:  # the messages are worded for search()
             hint = " After nas fetch, actornas.restore loads any model so far." * isinstance(
                 error, submitting.StoppedError
             )
             error.args = (re.sub(r"\bsearch\(", f"{self._kind.function}(", str(error)) + hint,)
             raise
-        self._raised.raise_doubts(trials.doubts)
-        return trials
 
     def _search_here(self, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
         relay = f'eval "${{ACTORNAS_RELAY:?only actornas.{self._kind.function} can continue this search}}"'
@@ -102,7 +105,7 @@ class Launch:
     def _search_in(self, job: Job, keys: dict[str, Any], runs: Path, recipe: str, folder: Path) -> Trials:
         self.folder = folder
         self.say(f"Searching in {relative(folder)}, {recipe}.")
-        calls = functools.partial(JobCalls, job)
+        calls = functools.partial(self._kind.calls, job)
         self.is_new = not (folder / "config.conf").exists()
         if self.is_new:
             keys = self.fitted | keys
@@ -179,7 +182,7 @@ class Launch:
         return best, json.loads((best / "finals.json").read_text(encoding="utf-8"))
 
     def _require_same_data(self, best: Path, run: str) -> None:
-        own = self._job.data.fingerprints
+        own = self._job.data.fingerprints or {}
         stored = json.loads((best / DATA).read_text(encoding="utf-8")) if (best / DATA).exists() else own
         if names := [name for name in own if own[name] != stored.get(name)]:
             raise ConfigurationError(

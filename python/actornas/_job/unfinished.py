@@ -5,11 +5,10 @@ from __future__ import annotations
 import json
 import re
 from pathlib import Path
-from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, call
-from .folder import FETCHED, LAYERS
+from .folder import FETCHED, LAYERS, read_json
 from .front import as_stored, bounds_in
 
 _FILE = "unfinished.json"
@@ -53,7 +52,7 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
     folder = max(files, key=lambda file: file.stat().st_mtime_ns).parent  # the newest of several downloads
     if bounds_in(folder) and (bound is not None or folder not in (given, given.parent)):
         folder = _within(folder, as_stored(folder, bound), given)
-    facts = _read(folder / _FILE)
+    facts = read_json(folder / _FILE)
     done = (
         f"has had {facts['minibatches']:,} of {facts['total']:,} minibatches" if facts["total"] else "is only repaired"
     )
@@ -66,15 +65,11 @@ def _within(folder: Path, bound: float | None, given: Path) -> Path:
     bounds = sorted(bounds_in(folder), reverse=True)
     if bound is None and len(bounds) <= 1:
         return folder
-    if bound is None and (folder / LAYERS).exists() and "at_least" in _read(folder / LAYERS):
+    if bound is None and (folder / LAYERS).exists() and "at_least" in read_json(folder / LAYERS):
         bound = bounds[0]  # the largest model is the likeliest to have the quality
     if bound not in bounds:
         raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")
-    models = {_read(one / _FILE)["bracket"]: one for one in (folder, *folder.glob("front-*"))}
+    models = {read_json(one / _FILE)["bracket"]: one for one in (folder, *folder.glob("front-*"))}
     if not (places := [place for place in models if place >= bounds.index(bound)]):
         raise ConfigurationError(f"{given} has no model within {bound:g} yet. Continue its search.")
     return models[min(places)]
-
-
-def _read(file: Path) -> Any:
-    return json.loads(file.read_text(encoding="utf-8"))

@@ -16,6 +16,7 @@ from .._client.choice_encoding import DeclaredChoices
 from .._client.diagnostics import Notes
 from .._function.calls import Calls
 from .._runtime.channel import Channel
+from .._runtime.trial import report, trials
 from .._supernet.server import Server
 from .._supernet.split import Split
 from . import job_file
@@ -25,7 +26,7 @@ _FORK_SECONDS = 10
 
 
 class Job(Protocol):
-    """A supernet with its data and its loss, which can be pickled."""
+    """A model with its data and its loss, which can be pickled."""
 
     @property
     def task(self) -> Any: ...
@@ -37,19 +38,20 @@ class Job(Protocol):
     def device(self) -> Any:
         """Replaces the worker's device, unless it is None."""
 
-    def server(self, channel: Channel) -> Server: ...
-
     def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
         """Returns the loss of a fixed model, as a function of a batch."""
 
 
-class JobCalls(Calls):
-    """Lets the processes that serve a function of search() serve a job instead."""
+class TrialCalls(Calls):
+    """Lets the processes that serve a function of search() serve the method `trial` of a job instead."""
 
-    def __init__(self, job: Job, notes: Notes) -> None:
-        super().__init__(job.task.loss, {}, DeclaredChoices(), notes)
+    def __init__(self, job: Any, notes: Notes) -> None:
+        super().__init__(self._function_of(job), {}, DeclaredChoices(), notes)
         self._job = job
         self._visible = {name: os.environ[name] for name in [_VISIBLE] if name in os.environ}
+
+    def _function_of(self, job: Any) -> Any:
+        return job.trial
 
     def environment(self, given: Mapping[str, str]) -> dict[str, str]:
         """Workers that share the model's GPU must see it, although nas has given them the CPU."""
@@ -77,6 +79,13 @@ class JobCalls(Calls):
                 os._exit(1)
         return os.waitpid(pid, 0)[1] == 0
 
+
+class JobCalls(TrialCalls):
+    """Lets them serve the supernet that the method `server` of a job returns."""
+
+    def _function_of(self, job: Any) -> Any:
+        return job.task.loss
+
     def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
         before_work()
         try:
@@ -87,19 +96,29 @@ class JobCalls(Calls):
         return 0
 
 
+def serve_trials(file: str, function: str) -> None:
+    job, _ = _read(file, function)
+    for choices in trials():
+        report(job.trial(choices))
+
+
 def serve_file(file: str, function: str) -> None:
+    with Channel("supernet") as channel:
+        job, differences = _read(file, function)
+        server = job.server(channel)
+        for one in differences:
+            server.doubt(f"A node has {one}")
+        _serve(server, channel)
+
+
+def _read(file: str, function: str) -> tuple[Any, list[str]]:
     if not Path(file).exists():
         sys.exit(
             f"This node lacks {file}, which was not sent with the search. "
             f"Call {function}() in a folder that the nodes share. "
             f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
-    with Channel("supernet") as channel:
-        job, differences = job_file.read(Path(file))
-        server = job.server(channel)
-        for one in differences:
-            server.doubt(f"A node has {one}")
-        _serve(server, channel)
+    return job_file.read(Path(file))
 
 
 def _serve(server: Server, channel: Channel) -> None:

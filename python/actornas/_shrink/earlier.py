@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import dataclasses
 import itertools
-import json
 import math
 from pathlib import Path
 from typing import Any
@@ -12,7 +11,7 @@ from typing import Any
 from .._client import inputs
 from .._client.launcher import SearchError
 from .._job import front
-from .._job.folder import FETCHED, LAYERS
+from .._job.folder import FETCHED, LAYERS, read_json
 from .._supernet.recipe import Choices
 from .deliver import model_files
 from .request import Request
@@ -96,7 +95,7 @@ def _seconds_of(run: Path) -> float:
 def _read(run: Path) -> Earlier | None:
     """Returns None if a bound lacks its model, or if no size has reached the wanted quality."""
     best, call = run / "best", _call_in(run)
-    entrants, bounds = _json(best / "finals.json")["entrants"], call["settings"]["bounds"]
+    entrants, bounds = read_json(best / "finals.json")["entrants"], call["settings"]["bounds"]
     try:
         winners = {bound: front.winner(entrants, bounds, bound) for bound in bounds}
         models = {bound: _model(best, winner) for bound, winner in winners.items()}
@@ -110,8 +109,4 @@ def _read(run: Path) -> Earlier | None:
 
 def _model(best: Path, winner: dict[str, Any]) -> Model:
     folder = front.folder(best, winner["folder"])
-    return Model(winner.get("name") or "searched", _json(folder / "architecture.json"), folder)
-
-
-def _json(file: Path) -> Any:
-    return json.loads(file.read_text(encoding="utf-8"))
+    return Model(winner.get("name") or "searched", read_json(folder / "architecture.json"), folder)

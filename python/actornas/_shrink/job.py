@@ -7,16 +7,13 @@ import sys
 from collections.abc import Callable, Mapping
 from typing import Any
 
-import torch
-
 from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.server import Server
 from .._supernet.split import Split
-from .distil.distillation import Part
+from .distil.distillation import Teacher
 from .search.server import ShrinkServer
 from .search.setup import Setup
-from .trace.network import Network
 
 
 @dataclasses.dataclass(frozen=True)
@@ -25,15 +22,7 @@ class Job(Setup):
         return ShrinkServer(channel, self)
 
     def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
-        """Without a loss of the user's, the size of the original's outputs stands in."""
-
-        def loss_of(batch: Any) -> Any:
-            original = Part(Network.sharing(self.students.elastic.program, device), self.goal.padding, batch)
-            loss = self.task.loss(original, batch)
-            outputs = (one for one in original.passes[0].leaves if torch.is_tensor(one))
-            return loss if self.goal.has_loss else sum(one.float().nan_to_num(0, 0, 0).abs().mean() for one in outputs)
-
-        return loss_of
+        return Teacher(self.students.elastic.program, self.goal, device).proof
 
 
 if __name__ == "__main__":

@@ -5,8 +5,9 @@ from __future__ import annotations
 import dataclasses
 import itertools
 import math
+import os
 import statistics
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from time import monotonic
 
 import torch
@@ -18,7 +19,7 @@ from .distil import optimizers
 from .distil.augmentation import Augmentation
 from .distil.distillation import Teacher
 from .distil.optimizers import Optimizer
-from .repair.calibration import readers_of
+from .repair.calibration import MOST_INPUTS, readers_of
 from .request import Request
 from .trace import arithmetic
 from .trace.network import Network
@@ -30,6 +31,8 @@ SEARCH_KEYS = frozenset({"run.strategy", "search.epochs", "search.controller-ste
 # What tracing, checking and delivering take: at least, for each module, and for each weight. Only the refusal uses
 # these, because it comes before they can be measured.
 _FIXED_SECONDS, _SECONDS_PER_MODULE, _SECONDS_PER_WEIGHT = 8, 0.06, 2.5e-7
+# The layers that get a repair have about this share of the work that all would have.
+_SOLVED_SHARE = 0.75
 # The shortest useful call calibrates on so many batches, and trains so many steps with a share of a batch's rows.
 _LEAST_CALIBRATED, _LEAST_USEFUL_STEPS, _LEAST_SHARE_OF_A_BATCH = 4, 16, 0.25
 
@@ -48,6 +51,12 @@ _VALIDATIONS = 5
 _SAMPLES_PER_INPUT, _CALIBRATED_ROWS, _LEAST_CALIBRATION, _MOST_CALIBRATION = 3, 256, 0.12, 0.6
 # Without `time`, it reads this share of the minibatches.
 _CALIBRATED_MINIBATCHES, _LEAST_CALIBRATED_BATCHES = 0.42, 8
+# A worker's sums travel at about this speed, and all shards together have at most so many bytes.
+_BYTES_PER_SECOND, _MOST_SENT_BYTES = 1e8, 2e9
+# Of a calibrated row, this share goes into the sums. The owners of layers divide only that.
+_SUMMING = 0.4
+# Comparing the simple designs may take this share of the rest. Then the best one so far stays.
+_COMPARING = 0.15
 # The trials get this share of the rest, unless that gives too few for each decision to find anything.
 _SEARCH, _LEAST_TRIALS_PER_DECISION = 0.1, 3
 # More trials would fit the rows that all of them read.
@@ -90,6 +99,43 @@ class Effort:
 
 
 @dataclasses.dataclass(frozen=True)
+class Division:
+    """How some workers share the calibration. With one shard, the caller reads it.
+
+    Attributes:
+        parts: those of the rows. The sums of each travel.
+        owners: how many shards divide the layers of each part.
+    """
+
+    workers: int = 1
+    parts: int = 1
+    owners: int = 1
+
+    @staticmethod
+    def among(workers: int, size: float, batches: int) -> Division:
+        """`size` is the bytes of the sums. With two shards for each worker, a new or faster one gets more."""
+        parts = max(1, min(2 * workers, int(_MOST_SENT_BYTES // max(1, size)), batches))
+        parts -= parts % workers if parts > workers else 0
+        return Division(workers, parts, max(1, workers // parts))
+
+    @property
+    def shards(self) -> int:
+        return self.parts * self.owners
+
+    @property
+    def _rounds(self) -> int:
+        return math.ceil(self.shards / self.workers)
+
+    @property
+    def speed(self) -> float:
+        """How many times as fast it reads as one process."""
+        return self.parts / self._rounds / (1 - _SUMMING + _SUMMING / self.owners)
+
+    def of_a_shard(self, whole: Effort) -> Effort:
+        return Effort(whole.batches / self.parts, whole.seconds / self._rounds)
+
+
+@dataclasses.dataclass(frozen=True)
 class Plan:
     """How a call spends its time.
 
@@ -98,6 +144,7 @@ class Plan:
         is_cheap: whether a batch takes so little time that no faster type is worth it.
         products: the type in which this process multiplies.
         calibration: its length. It also ends after one pass, or when further rows would change nothing.
+        comparing: the most seconds for comparing the simple designs of one bound.
         size_tests: the length of all short trainings that find the size for a quality.
         trials: the most proposals of the strategy. With 0, the simple designs are all.
         trial_batches: the batches of valid that a trial reads.
@@ -113,6 +160,8 @@ class Plan:
     is_cheap: bool
     products: torch.dtype
     calibration: Effort
+    division: Division
+    comparing: float
     size_tests: Effort
     trials: int
     trial_batches: int
@@ -125,10 +174,11 @@ class Plan:
 
     def text(self, device: torch.device) -> str:
         parts = []
+        calibrate = f"calibrate {self.division.shards} shards" if self.division.shards > 1 else "calibrate"
         if self.calibration.batches and self.seconds:
-            parts.append(f"calibrate for up to {duration(self.calibration.seconds)}")
+            parts.append(f"{calibrate} for up to {duration(self.calibration.seconds)}")
         elif self.calibration.batches:
-            parts.append(f"calibrate on up to {counted(int(self.calibration.batches), 'batch')}")
+            parts.append(f"{calibrate} on up to {counted(int(self.calibration.batches), 'batch')}")
         if self.size_tests.batches:
             parts.append("test sizes")
         if self.trials:
@@ -173,7 +223,17 @@ def _needed(original: Original, seconds: float) -> float:
     measured = original.valid_rows(seconds) * (1 + _VALIDATIONS * size) + 3 * _tested_rows(original)
     models = len(request.bounds)
     passes = original.row_seconds * (calibrated + models * (trained + measured))
+    solving = _solving_seconds(original, original.row_seconds / max(1, original.row_flops), _guessed_inputs(model))
+    passes += _SOLVED_SHARE * solving
     return _FIXED_SECONDS + handling * (1 + models) / 2 + _saving(original, handling / 2) + passes
+
+
+def _guessed_inputs(model: torch.nn.Module) -> Iterator[int]:
+    """Yields the inputs of each layer, of which the trace will show that some need no repair."""
+    for layer in model.modules():
+        weight = dict(layer.named_parameters(recurse=False)).get("weight")
+        if weight is not None and weight.dim() > 1 and (inputs := math.prod(weight.shape[1:])) <= MOST_INPUTS:
+            yield inputs
 
 
 def make(prepared: Prepared, workers: int, export_seconds: float, continues: bool) -> Plan:
@@ -187,8 +247,13 @@ def make(prepared: Prepared, workers: int, export_seconds: float, continues: boo
     products, row_seconds = _speed(prepared)
     closing = _closing(prepared, export_seconds)
     rest = max(0, left(request) - closing - _before_training(prepared, workers))
-    rest = max(0, rest - (0 if continues else _solving_seconds(prepared, row_seconds)))
-    calibration = Effort(0, 0) if continues else _calibration(prepared, rest, row_seconds)
+    if not continues:
+        flops = _for_a_row(prepared, prepared.space.elastic.cost("flops", prepared.space.elastic.full()))
+        inputs = (inputs for inputs, _ in _readers(prepared))
+        rest = max(0, rest - _solving_seconds(original, row_seconds / max(1, flops), inputs))
+    division, sharing = (Division(), 0.0) if continues else _division(prepared, workers, rest, row_seconds)
+    rest = max(0, rest - sharing)
+    calibration = Effort(0, 0) if continues else _calibration(prepared, rest, row_seconds, division.speed)
     trial_batches = _trial_batches(original)
     trial_seconds = _trial_seconds(prepared, trial_batches)
     trials = 0 if continues else _trials(prepared, rest * workers / trial_seconds)
@@ -216,6 +281,8 @@ def make(prepared: Prepared, workers: int, export_seconds: float, continues: boo
         is_cheap=original.is_cheap,
         products=products,
         calibration=calibration,
+        division=division,
+        comparing=math.inf if original.is_cheap else _COMPARING * rest / len(request.bounds),
         size_tests=size_tests,
         trials=trials,
         trial_batches=trial_batches,
@@ -277,17 +344,35 @@ def _before_training(prepared: Prepared, workers: int) -> float:
     return passes * original.splits["valid"].size * original.row_seconds + starting
 
 
-def _calibration(prepared: Prepared, rest: float, row_seconds: float) -> Effort:
+def _calibration(prepared: Prepared, rest: float, row_seconds: float, speed: float) -> Effort:
     request = prepared.original.request
     if request.seconds is None:
         return Effort(max(_LEAST_CALIBRATED_BATCHES, int(_CALIBRATED_MINIBATCHES * request.keys["finals.minibatches"])))
-    size = prepared.original.splits["train"].size
-    wanted = (
-        min(size, max(_CALIBRATED_ROWS, _SAMPLES_PER_INPUT * _rows_for_a_sample(prepared)))
-        * _CALIBRATED_ROW
-        * row_seconds
-    )
-    return Effort(seconds=min(max(wanted, _LEAST_CALIBRATION * rest), _MOST_CALIBRATION * rest))
+    return Effort(seconds=min(_calibrating(prepared, rest, row_seconds) / speed, _MOST_CALIBRATION * rest))
+
+
+def _calibrating(prepared: Prepared, rest: float, row_seconds: float) -> float:
+    """Returns the seconds that one process should read. It ends at one pass."""
+    original, row = prepared.original, _CALIBRATED_ROW * row_seconds
+    size = original.splits["train"].size
+    wanted = min(size, max(_CALIBRATED_ROWS, _SAMPLES_PER_INPUT * _rows_for_a_sample(prepared))) * row
+    if original.request.seconds is None:
+        return min(wanted, _calibration(prepared, rest, row_seconds, 1).batches * original.batch_rows() * row)
+    return max(wanted, _LEAST_CALIBRATION * rest)
+
+
+def _division(prepared: Prepared, workers: int, rest: float, row_seconds: float) -> tuple[Division, float]:
+    """Returns the workers' division and the time for starting and collecting it, unless the caller is done sooner."""
+    original, size = prepared.original, 4 * sum(inputs**2 for inputs, _ in _readers(prepared))
+    train = original.splits["train"]
+    if not original.request.cluster:  # the caller's own threads, or its GPU, may be all that this machine has
+        cores, is_cpu = os.cpu_count() or 1, original.device.type == "cpu"
+        workers = min(workers, cores // torch.get_num_threads() if is_cpu else torch.cuda.device_count())
+    division = Division.among(max(1, workers), size, train.batches_per_pass(original.data.batch_size))
+    cost = _NEW_PROCESS * prepared.seconds + division.parts * size / _BYTES_PER_SECOND
+    alone = min(_calibrating(prepared, rest, row_seconds), train.size * _CALIBRATED_ROW * row_seconds)
+    pays = workers > 1 and cost < min(alone * (1 - 1 / division.speed), _MOST_CALIBRATION * rest / 2)
+    return (division, cost) if pays else (Division(), 0.0)
 
 
 def _readers(prepared: Prepared) -> list[tuple[int, float]]:
@@ -312,12 +397,9 @@ def _rows_for_a_sample(prepared: Prepared) -> float:
     return statistics.fmean(rows, weights) if readers else 0
 
 
-def _solving_seconds(prepared: Prepared, row_seconds: float) -> float:
-    elastic = prepared.space.elastic
-    if prepared.original.is_cheap:  # its time says nothing about that of a FLOP
-        return 0
-    per_flop = row_seconds / max(1, _for_a_row(prepared, elastic.cost("flops", elastic.full())))
-    return _SOLVING * per_flop * sum(inputs**3 for inputs, _ in _readers(prepared))
+def _solving_seconds(original: Original, per_flop: float, inputs: Iterable[int]) -> float:
+    """The time of a cheap model says nothing about that of a FLOP."""
+    return 0 if original.is_cheap else _SOLVING * per_flop * sum(count**3 for count in inputs)
 
 
 def _size_tests(request: Request, rest: float) -> Effort:

@@ -3,23 +3,20 @@
 from __future__ import annotations
 
 import dataclasses
-import functools
-import itertools
-from collections.abc import Iterator
 
 from .._client.status_line import step
 from .._client.wording import relative
 from .._job.copies import return_memory
-from .._supernet.split import Batch
 from . import earlier, libraries, plan
 from .deliver import delivery, remarks
 from .distil.distillation import Teacher
 from .distil.students import Students
 from .job import Job
 from .plan import Plan
-from .repair import least_squares
-from .repair.calibration import Calibration
+from .repair import least_squares, sharing
+from .repair.calibration import readers_of
 from .repair.least_squares import Repair
+from .repair.shards import Shards
 from .request import Request
 from .results import SmallerModels
 from .search import designs, launch, quality
@@ -48,7 +45,7 @@ def shrink(request: Request) -> SmallerModels:
 
     if run.place.earlier:
         students, start = designs.continued(prepared, chosen, run.place.earlier)
-        calibrated, notes = 0, [f"The training has continued from the models in {relative(run.place.earlier.run)}."]
+        calibrated, notes = None, [f"The training has continued from the models in {relative(run.place.earlier.run)}."]
     else:
         with step("calibrating and repairing", quiet):
             students, calibrated = calibrate(prepared, chosen)
@@ -101,28 +98,34 @@ def calibrate(prepared: Prepared, chosen: Plan) -> tuple[Students, int]:
     inner = [group for group in prepared.free.elastic.groups if group not in elastic.streams]
     inner = [group for group in inner if group in elastic.groups or prepared.has_equal_layers]
     teacher = Teacher(elastic.program, prepared.goal, original.device, chosen.products)
-    calibration, rows = Calibration(elastic, inner, original.device, chosen.products), 0
-    for batch, count in _calibrated(original, chosen.calibration):
-        masks = prepared.goal.padding.masks(call := original.call(batch), batch)
-        calibration.read(call, masks, functools.partial(teacher.probe, batch, masks))
-        rows += original.rows_in(call, count)
-        if calibration.is_complete:
-            break
-    fitted = least_squares.repair_of(prepared.free.elastic, calibration.moments, inner)
+    shards = shards_of(prepared, chosen, inner)
+    if chosen.division.shards > 1:
+        keys = launch.own_gpus(original.request, original.device) | dict(original.request.keys)
+        sums = sharing.sums_of(shards, original.device, keys, original.request.cluster)
+    else:
+        sums = shards.read(0, teacher)
+    fitted = least_squares.repair_of(prepared.free.elastic, sums.moments, inner)
 
     others = [group for group in elastic.groups if group not in fitted.orders]
     numbers = plan.Effort(_BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS * chosen.calibration.seconds).numbers()
     batches = original.batches("train", numbers, original.checked_rows)
     orders = least_squares.orders_by_gradient(elastic, others, teacher.effect, batches, original.device)
-    return Students(elastic, Repair(fitted.orders | orders, fitted.harms, fitted.fits), chosen.is_brief), rows
+    return Students(elastic, Repair(fitted.orders | orders, fitted.harms, fitted.fits), chosen.is_brief), sums.rows
 
 
-def _calibrated(original: Original, effort: plan.Effort) -> Iterator[tuple[Batch, int]]:
-    """Yields at least one batch, and at most one pass. Each comes with its rows."""
-    train, size = original.splits["train"], original.data.batch_size
-    for number in itertools.islice(effort.numbers(), train.batches_per_pass(size)):
-        [batch] = original.batches("train", [number], original.most_rows)
-        yield batch, len(train.rows_of(original.seed, number, size)[: original.most_rows])
+def shards_of(prepared: Prepared, chosen: Plan, groups: list[str]) -> Shards:
+    original, elastic = prepared.original, prepared.space.elastic
+    return Shards(
+        program=elastic.program,
+        readers=list(readers_of(elastic, groups)),
+        goal=prepared.goal,
+        data=original.data,
+        seed=original.seed,
+        division=chosen.division,
+        effort=chosen.division.of_a_shard(chosen.calibration),
+        most_rows=original.most_rows,
+        has_batches=original.has_batches,
+    )
 
 
 def job_of(prepared: Prepared, chosen: Plan, students: Students, start: Start, run: launch.Run) -> Job:

@@ -44,10 +44,11 @@ def models(
     space: Space,
     trials: Trials,
     trained: tuple[Path, dict[str, Any]],
-    calibrated_rows: int,
+    calibrated_rows: int | None,
     notes: list[str],
 ) -> SmallerModels:
-    notes = [*notes, *remarks.method(prepared, calibrated_rows)]
+    """`calibrated_rows` is None if the models of an earlier run have trained on."""
+    notes = [*notes, *remarks.method(prepared, calibrated_rows or 0)]
     original, program = prepared.original, prepared.space.elastic.program
     best, finals = trained
     read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
@@ -76,7 +77,7 @@ def models(
             model._build = build
         write_latency(path.parent, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
         for doubt in [
-            *remarks.ruin(prepared, numbers, usual, calibrated_rows),
+            *remarks.ruin(prepared, numbers, usual, calibrated_rows or 0),
             *remarks.doubts(prepared, model, winner["leader"]),
         ]:
             concerned.setdefault(doubt, []).append(f"{bound:g}")
@@ -87,7 +88,7 @@ def models(
             model_files.layers_in(path.parent).get("layers"),
             finals.get("kept", {}).get(winner["folder"]),
             finals["minibatches"],
-            is_continued=not calibrated_rows,
+            is_continued=calibrated_rows is None,
         )
     notes += (
         f"Within {bound:g}, {entrant['name']} was dropped after {counted(entrant['minibatches'], 'minibatch')}: "

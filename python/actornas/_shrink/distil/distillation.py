@@ -168,14 +168,14 @@ class Teacher:
     ) -> None:
         """`products` is the type in which it trains. Whatever is measured has 32 bits."""
         self.network = Network.sharing(program, device)
-        self.goal, self.products, self._device = goal, products, device
+        self.goal, self.products, self.device = goal, products, device
         self.answers = Answers()
         # Unpacking pads a row to the longest one of its batch.
         self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
 
     def in_fastest_type(self, batches: Iterable[Batch]) -> Teacher:
         """Returns a teacher in bfloat16 if the device has units for it, and it disturbs none of some batches."""
-        if not arithmetic.has_fast_bfloat16(self._device):
+        if not arithmetic.has_fast_bfloat16(self.device):
             return self
         coarse = copy.copy(self)
         coarse.products = torch.bfloat16
@@ -186,7 +186,7 @@ class Teacher:
 
     def _disturbance(self, coarse: Teacher, batch: Batch) -> float:
         with torch.random.fork_rng(
-            [self._device] if self._device.type == "cuda" else []
+            [self.device] if self.device.type == "cuda" else []
         ):  # a loss may draw random numbers
             exact_loss, exact = self.answer(batch)
         loss, own = coarse.answer(batch)
@@ -200,6 +200,16 @@ class Teacher:
         """Returns the original's loss, if the user has any, and its pass."""
         original = Part(self.network, self.goal.padding, batch, (), self.products)
         return self.goal.task.loss(original, batch), original.passes[0]
+
+    def call(self, batch: Batch) -> Call:
+        """Returns how the user's functions call the model."""
+        return _for(self.network, call_of(_StandIn(self.network), self.goal.task.loss, batch))
+
+    def proof(self, batch: Batch) -> Result:
+        """Returns a number that each node must reproduce: the user's loss, or else the size of the outputs."""
+        loss, made = self.answer(batch)
+        outputs = (leaf for leaf in made.leaves if torch.is_tensor(leaf))
+        return loss if self.goal.has_loss else sum(leaf.float().nan_to_num(0, 0, 0).abs().mean() for leaf in outputs)
 
     def step(
         self,
@@ -222,8 +232,7 @@ class Teacher:
             if distils and (distance := self._distance(part.passes[0], batch, done)) is not None:
                 loss = (loss + distance) / 2
         else:
-            call = _for(self.network, call_of(_StandIn(student), goal.task.loss, batch))
-            masks = goal.padding.masks(call, batch)
+            masks = goal.padding.masks(call := self.call(batch), batch)
             own = run(student, augmentation(call, masks) if augmentation else call, masks, sums, self.products)
             if (loss := self._distance(own, batch, done)) is None:  # the batch has only padding
                 return 0.0

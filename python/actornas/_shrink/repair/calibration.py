@@ -6,7 +6,7 @@ import collections
 import dataclasses
 import itertools
 import math
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
@@ -20,11 +20,11 @@ from ..trace.channel_rules import argument_names
 from ..trace.elastic import Elastic
 from ..trace.network import Network
 from ..trace.padding import Masks
-from ..trace.tracing import BATCH_NORM, Ref, Step, names_in, substitute
+from ..trace.tracing import BATCH_NORM, Program, Ref, Step, names_in, substitute
 from ..user_types import Leaf, Result
 
 # The covariance of more inputs would take over 600 MB.
-_MOST_INPUTS = 12288
+MOST_INPUTS = 12288
 # Further samples hardly change a layer's covariance once it has this many for each input.
 _SAMPLES_PER_INPUT = 12
 _LEAST_SAMPLES_OF_A_BATCH = 2048
@@ -55,38 +55,56 @@ class Reader:
         """Returns a weight as [outputs, inputs]. The inputs of a convolution are its channels at each tap."""
         return weight.flatten(1) if self.dim else weight.T
 
+    def inputs(self, program: Program) -> int:
+        return self.matrix(program.tensors[self.weight]).shape[1]
 
+
+@dataclasses.dataclass
 class Moments:
     """The mean and the covariance of a layer's inputs, in which a position counts by its effect on the outputs.
 
     Attributes:
+        mean: until `finish`, that of the first samples. Sums around it have small rounding errors.
         gradients: the sum of the products of the gradients of the layer's results, or only the diagonal of that matrix.
     """
 
-    def __init__(self, first: torch.Tensor, products: torch.dtype) -> None:
-        """The sums are taken around the mean of the first samples, which keeps their rounding errors small."""
-        self._products = products
-        self.mean = first.mean(0)
-        self.covariance = first.new_zeros(len(self.mean), len(self.mean))
-        self.gradients: Any = 0
-        self._sum = torch.zeros_like(self.mean)
-        self._weight = self._squared_weight = 0.0
+    mean: torch.Tensor
+    covariance: torch.Tensor
+    gradients: Any
+    _sum: torch.Tensor
+    _weight: float = 0
+    _squared_weight: float = 0
 
-    def add(self, samples: torch.Tensor, weights: torch.Tensor) -> None:
+    @staticmethod
+    def around(first: torch.Tensor) -> Moments:
+        size = first.shape[1]
+        return Moments(first.mean(0), first.new_zeros(size, size), 0, first.new_zeros(size))
+
+    def merge(self, other: Moments) -> None:
+        """Adds the sums of other samples, which were taken around another mean."""
+        shift = other.mean - self.mean
+        moved = other._sum + other._weight * shift
+        self.covariance.add_(other.covariance).addr_(moved, shift).addr_(shift, other._sum)
+        self.gradients += other.gradients
+        self._sum += moved
+        self._weight += other._weight
+        self._squared_weight += other._squared_weight
+
+    def add(self, samples: torch.Tensor, weights: torch.Tensor, products: torch.dtype) -> None:
         roots, size = weights.sqrt(), len(self.mean)
         centred = (samples - self.mean).mul_(roots[:, None])
         for stripe in range(_STRIPES):  # the upper triangle is enough
             start, end = size * stripe // _STRIPES, size * (stripe + 1) // _STRIPES
             self.covariance[start:end, start:] += arithmetic.summed_product(
-                centred[:, start:end].T, centred[:, start:], self._products
+                centred[:, start:end].T, centred[:, start:], products
             )
         self._sum += roots @ centred
         self._weight += float(weights.sum())
         self._squared_weight += float(weights.norm()) ** 2
 
-    def add_gradients(self, gradients: torch.Tensor) -> None:
+    def add_gradients(self, gradients: torch.Tensor, products: torch.dtype) -> None:
         if gradients.shape[1] <= _MOST_CORRELATED_OUTPUTS:
-            self.gradients += arithmetic.summed_product(gradients.T, gradients, self._products)
+            self.gradients += arithmetic.summed_product(gradients.T, gradients, products)
         else:
             self.gradients += gradients.square().sum(0)
 
@@ -95,9 +113,9 @@ class Moments:
         """The number of equal samples that would be as good."""
         return self._weight**2 / (self._squared_weight or 1)
 
-    @property
-    def is_complete(self) -> bool:
-        return self.count >= _SAMPLES_PER_INPUT * len(self.mean)
+    def is_complete(self, parts: int) -> bool:
+        """Whether so many parts like this one have enough samples."""
+        return parts * self.count >= _SAMPLES_PER_INPUT * len(self.mean)
 
     def finish(self) -> None:
         shift, upper = self._sum / self._weight, self.covariance.triu_().div_(self._weight)
@@ -122,7 +140,7 @@ def readers_of(elastic: Elastic, groups: Collection[str]) -> Iterator[Reader]:
         if weight is None or weight not in program.parameters or (shape := program.tensors[weight].shape) == ():
             continue
         is_matrix = len(shape) == 2 or step.kind.startswith("conv")
-        if not is_matrix or math.prod(shape) // shape[1 - dim] > _MOST_INPUTS:
+        if not is_matrix or math.prod(shape) // shape[1 - dim] > MOST_INPUTS:
             continue
         if any(group in groups for group, _, _ in elastic.layout(weight, dim)):
             bias = bias if bias and program.tensors[bias].shape == (shape[1 - dim],) else None
@@ -147,23 +165,28 @@ class Calibration:
 
     Attributes:
         moments: those of each reader.
-        batches: how many it has read.
     """
 
-    def __init__(self, elastic: Elastic, groups: Collection[str], device: torch.device, products: torch.dtype) -> None:
-        self._device, self._products = device, products
+    def __init__(
+        self, program: Program, readers: Iterable[Reader], device: torch.device, products: torch.dtype, parts: int = 1
+    ) -> None:
+        """`parts` counts the calibrations whose moments are merged."""
+        self._device, self._products, self._parts = device, products, parts
         self.moments: dict[Reader, Moments] = {}
-        self.batches = 0
-        self._network = Network.sharing(elastic.program, device)
-        self._readers = {reader.step: reader for reader in readers_of(elastic, groups)}
-        self._generator = torch.Generator().manual_seed(0)
+        self._number = 0
+        self._network = Network.sharing(program, device)
+        self._readers = {reader.step: reader for reader in readers}
+        self._generator = torch.Generator()
 
-    def read(self, call: Call, masks: Masks, probe: Callable[[list[Leaf]], Result]) -> None:
+    def read(self, call: Call, masks: Masks, probe: Callable[[list[Leaf]], Result], number: int) -> None:
         """Adds a batch.
 
         Args:
             probe: turns the leaves of the result into a number whose gradient shows what affects the outputs.
+            number: that of the batch in `train`.
         """
+        self._number = number
+        self._generator.manual_seed(number)
         seen: list[tuple[Reader, Step, dict[str, Any]]] = []
 
         def watch(step: Step, values: Mapping[str, Any]) -> None:
@@ -181,14 +204,14 @@ class Calibration:
             if has_gradient
             else map(torch.ones_like, results)
         )
-        self.batches += 1
         with torch.no_grad():
             for (reader, step, values), gradient in zip(seen, gradients):
                 self._observe(reader, step, values, widened(gradient).nan_to_num(0, 0, 0), masks)
 
     @property
     def is_complete(self) -> bool:
-        return len(self.moments) == len(self._readers) and all(moments.is_complete for moments in self.moments.values())
+        has_all = len(self.moments) == len(self._readers)
+        return has_all and all(moments.is_complete(self._parts) for moments in self.moments.values())
 
     def _observe(
         self, reader: Reader, step: Step, values: Mapping[str, Any], gradient: torch.Tensor, masks: Masks
@@ -209,17 +232,17 @@ class Calibration:
             effects = gradients.norm(dim=1)
         if not samples.sum().isfinite():
             raise ConfigurationError(
-                f"On batch {self.batches} of train, {reader.weight} reads NaN or infinite values. "
+                f"On batch {self._number + 1} of train, {reader.weight} reads NaN or infinite values. "
                 "The data and all that the model computes from them must be finite."
             )
         # The squares of the effects would be right for small errors, but leave too few positions that count.
         if not (counting := effects > 0).all():
             samples, effects = samples[counting], effects[counting]
         if len(samples):
-            moments = self.moments.get(reader) or self.moments.setdefault(reader, Moments(samples, self._products))
-            moments.add_gradients(gradients)
-            if not moments.is_complete:
-                moments.add(samples, effects)
+            moments = self.moments.get(reader) or self.moments.setdefault(reader, Moments.around(samples))
+            moments.add_gradients(gradients, self._products)
+            if not moments.is_complete(self._parts):
+                moments.add(samples, effects, self._products)
 
     def _windows(
         self, inputs: torch.Tensor, kernel: Sequence[int], given: Mapping[str, Any]

@@ -131,6 +131,7 @@ class Designs:
         self._prepared, self._original, self._plan, self._students = prepared, prepared.original, plan, students
         self._teacher = Teacher(students.elastic.program, prepared.goal, self._original.device, plan.products)
         self._measured: dict[Shape, Measurement] = {}
+        self._end = math.inf
 
     def with_sorted_blocks(self, space: Space) -> Space:
         """Replaces the estimated order of the blocks by the loss without each, if measuring it takes no time."""
@@ -142,7 +143,7 @@ class Designs:
 
     def within(self, space: Space, bound: float) -> dict[str, Choices]:
         """Returns the simple ways to meet a bound, by name. The first is the usual one, or has clearly beaten it."""
-        is_whole = space.fits(bound, (), whole_streams=True)
+        is_whole, self._end = space.fits(bound, (), whole_streams=True), monotonic() + self._plan.comparing
         powers = _POWERS if self._trusts_harms else _POWERS[:1]
         by_harm = [space.design(bound, (), is_whole, power) for power in powers if space.fits(bound, ())]
         found = {
@@ -158,7 +159,8 @@ class Designs:
         usual = BY_HARM if self._trusts_harms else UNIFORM
         usual_first = sorted(distinct.values(), key=lambda design: design[0] != usual)
         best = self._clearly_best(space, [choices for _, choices in usual_first])
-        return dict(sorted(distinct.values(), key=lambda design: design[1] is not best))
+        compared = (design for shape, design in distinct.items() if shape in self._measured or design[1] is best)
+        return dict(sorted(compared, key=lambda design: design[1] is not best))
 
     @property
     def _trusts_harms(self) -> bool:
@@ -170,7 +172,10 @@ class Designs:
         """A later design replaces the best so far only if its lead exceeds the error of that lead."""
         best, *others = designs
         for choices in others:
-            own, rival = self.measured(space.shape(choices)), self.measured(space.shape(best))
+            rival = self.measured(space.shape(best))
+            if monotonic() > self._end:
+                break
+            own = self.measured(space.shape(choices))
             if own.loss + own.paired_error(rival) < rival.loss:
                 best = choices
         return best

@@ -105,7 +105,7 @@ def search(run: Run, prepared: Prepared, job: Job) -> tuple[Trials, Launch]:
     # A share that follows from a measured time or quality differs in each call.
     if not (request.at_least or request.amounts):
         keys |= limits
-    keys |= _own_gpus(request, prepared.original.device) | dict(request.keys)
+    keys |= own_gpus(request, prepared.original.device) | dict(request.keys)
     keys["run.id"] = run.place.name
     if run.place.earlier:  # it searches nothing, and reads the rows in another order
         keys = {key: value for key, value in keys.items() if key not in plan.SEARCH_KEYS}
@@ -129,7 +129,7 @@ def search(run: Run, prepared: Prepared, job: Job) -> tuple[Trials, Launch]:
     return trials, launch
 
 
-def _own_gpus(request: Request, device: torch.device) -> dict[str, Any]:
+def own_gpus(request: Request, device: torch.device) -> dict[str, Any]:
     """Gives the workers of a model on a GPU one each, beginning with the model's. Further workers share them."""
     count = torch.cuda.device_count() if device.type == "cuda" and not request.cluster else 0
     if min(count, workers(request)) < 2:
