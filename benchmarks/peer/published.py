@@ -280,18 +280,22 @@ def shrunk(task: Task, seed: int, seconds: float, where: dict[str, Any]) -> tupl
         return answer
 
     with mock.patch.object(Server, "_train", timed):
-        models = actornas.shrink(
-            task.model,
-            train=task.train,
-            collate=task.collate,
-            batch_size=task.rows,
-            outputs=task.output if task.pooled else None,
-            distill=task.kind,
-            flops=task.bound,
-            time=seconds,
-            seed=seed,
-            **where,
-        )
+        try:
+            models = actornas.shrink(
+                task.model,
+                train=task.train,
+                collate=task.collate,
+                batch_size=task.rows,
+                outputs=task.output if task.pooled else None,
+                distill=task.kind,
+                flops=task.bound,
+                time=seconds,
+                seed=seed,
+                **where,
+            )
+        except actornas.SearchError as error:
+            if not (models := getattr(error, "closest", None)):  # a ruined model has a distance too
+                raise
     taken = {"seconds": time.monotonic() - start, "training": sum(in_steps), "GiB": memory.peak}
     return models[0].load(), {**taken, "design": models[0].method, **models[0].repaired}
 

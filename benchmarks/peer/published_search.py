@@ -57,8 +57,8 @@ class Searches:
             batch_size=32,
             keys={"finals.minibatches": 20 if is_smoke else 180, "search.epochs": 1},
         )
-        self._prepared, timer = steps.trace(steps.split(self._request))
-        chosen = plan.make(self._prepared, 1, 0, continues=False)
+        self._prepared, timer = steps.trace(steps.split(self._request)[0])
+        chosen = plan.make(self._prepared, plan.Team(), 0, continues=False)
         students, _ = steps.calibrate(self._prepared, chosen)
         start, _ = designs.choose(self._prepared, chosen, students, timer)
         self._run = launch.Run.of(self._prepared.original)

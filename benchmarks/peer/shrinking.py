@@ -187,8 +187,8 @@ def pruned(model: Any, problem: Problem, data: list[Rows], seed: int) -> list[An
     """Narrows the model's own layers uniformly. The peer gets our order of the channels, at no cost in time."""
     parts, keys = {"train": data[0], "valid": data[1]}, {"finals.minibatches": 1000}
     request = Request(model, parts, "flops", BOUNDS, loss, batch_size=problem.batch_size, seed=seed, keys=keys)
-    prepared, _ = steps.trace(steps.split(request))
-    repair = steps.calibrate(prepared, plan.make(prepared, 1, 0, continues=False))[0].repair
+    prepared, _ = steps.trace(steps.split(request)[0])
+    repair = steps.calibrate(prepared, plan.make(prepared, plan.Team(), 0, continues=False))[0].repair
     space, students = prepared.space, []
     for bound in BOUNDS:
         variant = space.elastic.variant(space.shape(space.uniform(bound)), repair.orders)

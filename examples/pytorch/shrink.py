@@ -27,7 +27,7 @@ if __name__ == "__main__":
     images = images.float() / 16
     original = trained(images[:1500], labels[:1500])
     [small] = actornas.shrink(
-        original, train=images[:1500], flops=0.25, time=sys.argv[1] if len(sys.argv) > 1 else "45s"
+        original, train=images[:1500], distill="logits", flops=0.25, time=sys.argv[1] if len(sys.argv) > 1 else "45s"
     )
     for name, model in {"original": original, "smaller": small.load()}.items():
         right = model(images[1500:]).argmax(1) == labels[1500:]

@@ -13,6 +13,7 @@ from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search
 from ._shrink.api import shrink
 from ._shrink.deliver.card import SavedModel
+from ._shrink.errors import QualityError
 from ._shrink.results import SmallerModel, SmallerModels
 from ._strategy.space import Result, Space
 from ._supernet.flop_counter import flops
@@ -27,6 +28,7 @@ __all__ = [
     "FoundModel",
     "FoundModels",
     "LanguageModel",
+    "QualityError",
     "Result",
     "SavedModel",
     "SearchError",

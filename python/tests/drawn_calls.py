@@ -16,7 +16,7 @@ from torch.utils.data import DataLoader, TensorDataset
 # The numbers of the search and of a loop differ by this share, because their sums have another order.
 ROUNDING = 1e-4
 ADVICE = "The result has the mean over batches"
-ABOUT_QUALITY = "slower than the original|probably ruined|no better than chance|It overfits|share of only"
+ABOUT_QUALITY = "slower than the original|no better than chance|It overfits|share of only"
 
 
 class Drifting(nn.Module):
@@ -121,6 +121,8 @@ class DrawnCalls(SearchCase):
                 warnings.filterwarnings("ignore", f".*({ABOUT_QUALITY})")
                 try:
                     models = call()
+                except actornas.QualityError as error:  # the numbers of a ruined model must be true too
+                    models = error.closest
                 except actornas.ConfigurationError as error:
                     reasons = ["valid is sorted by class"] if may_depend_on_order else []
                     reasons += ["register_buffer"] if layer == "drifting" else []

@@ -44,7 +44,7 @@ MODELS = [
      TEXTS, 'model.encode("Żółw 🐢").shape'),
     ("sentence-transformers/all-mpnet-base-v2", "embeddings", "flops 0.5", 180, TEXTS, 'model.encode("A film.").shape'),
     ("distilbert/distilgpt2", "language", "flops 0.75", 180, TEXTS, WRITES),
-    ("HuggingFaceTB/SmolLM2-135M-Instruct", "language", "flops 0.8", 300, TEXTS, WRITES),
+    ("HuggingFaceTB/SmolLM2-135M-Instruct", "language", "flops 0.8", 300, f"{TEXTS} --no-chat", WRITES),
     ("google-t5/t5-small", "translation", "flops 0.75", 180,
      None, WRITES.replace('"A ', '"translate English to German: A ')),
     ("facebook/bart-base", "denoising", "flops 0.7", 240, None, WRITES),
@@ -157,8 +157,7 @@ def row_of(name, task, bound, seconds, options, use):
     record = json.loads(Path(out, "shrink.json").read_bytes())
     numbers, (measure, share) = record["numbers"], bound.split()
     assert record["library"] and numbers[f"{measure}_share"] <= float(share) + 0.02, record
-    kind = next(kind for kind in ("agreement", "similarity", "distance") if kind in numbers)
-    closeness = f"{numbers[kind]:#.2g}" + f" ({kind})" * (kind != "agreement")
+    closeness = f"{numbers['agreement']:#.2g}"
     cells = f"`{name}`", task + ", in Python" * (not options), bound, f"{took:.0f}", f"{memory / 1e9:.1f}", closeness
     return f"| {' | '.join(cells)} |"
 

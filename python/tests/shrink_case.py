@@ -7,7 +7,7 @@ from unittest import mock
 import actornas
 import torch
 from actornas._client.inputs import Inputs
-from actornas._shrink import plan, steps
+from actornas._shrink import libraries, plan, steps
 from actornas._shrink.distil.students import Students
 from actornas._shrink.earlier import Place
 from actornas._shrink.request import Request
@@ -58,10 +58,14 @@ def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", **argu
     """Does all that precedes the designs."""
     parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
     arguments = {"batch_size": 8, "keys": {"finals.minibatches": 1000}} | arguments
+    if loss is None and not (
+        libraries.of(model) or arguments.keys() & {"distill"} or isinstance(arguments.get("outputs"), str)
+    ):
+        arguments["distill"] = "logits"
     with mock.patch("actornas._supernet.leakage.require_apart"):  # the tests compare models on these very rows
-        original = steps.split(Request(model, parts, measure, bounds, loss, **arguments))
+        original, _ = steps.split(Request(model, parts, measure, bounds, loss, **arguments))
     prepared = preparation.prepare(original)
-    chosen = plan.make(prepared, 1, 0, continues=False)
+    chosen = plan.make(prepared, plan.Team(), 0, continues=False)
     students, _ = steps.calibrate(prepared, chosen)
     return Calibrated(**vars(prepared), plan=chosen, students=students)
 

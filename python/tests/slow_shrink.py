@@ -129,7 +129,15 @@ class EarlyInterruptionTest(SearchCase):
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         threading.Thread(target=interrupt, daemon=True).start()
         with self.assertRaises(KeyboardInterrupt):
-            actornas.shrink(model, train=X, flops=[0.4, 0.7], name="early", quiet=True, settings={"search.epochs": 900})
+            actornas.shrink(
+                model,
+                train=X,
+                distill="logits",
+                flops=[0.4, 0.7],
+                name="early",
+                quiet=True,
+                settings={"search.epochs": 900},
+            )
 
         for bound in 0.4, 0.7:
             with warnings.catch_warnings(record=True, action="always") as raised:
@@ -145,7 +153,7 @@ class EarlyInterruptionTest(SearchCase):
 
         model, arguments = (
             trained().eval(),
-            {"train": X, "agreement": 0.9, "minibatches": 100, "name": "good", "quiet": True},
+            {"train": X, "distill": "logits", "agreement": 0.9, "minibatches": 100, "name": "good", "quiet": True},
         )
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         threading.Thread(target=interrupt, daemon=True).start()

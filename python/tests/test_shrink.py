@@ -83,7 +83,9 @@ class ArgumentsTest(unittest.TestCase):
 
         def checked(seconds):
             clock = {"began": time.monotonic(), "seconds": seconds}
-            original = Original(Request(model, {"train": X}, "flops", [0.5], None, batch_size=4, **clock))
+            original = Original(
+                Request(model, {"train": X}, "flops", [0.5], None, distill="logits", batch_size=4, **clock)
+            )
             original.check()
             original.row_seconds = 0.5
             return original
@@ -118,7 +120,14 @@ class ArgumentsTest(unittest.TestCase):
             "train is empty": {"flops": 0.5, "train": X[:0]},
             "batch of train .* rejects it.*outputs=lambda": {"flops": 0.5, "loss": None},
             "valid has NaN or infinite values, as in row 0": {"flops": 0.5, "valid": (X[:9] / 0 * 0, Y[:9])},
-            'too short.*time="\\d+s"': {"flops": 0.5, "loss": None, "train": X, "valid": None, "time": 1},
+            'too short.*time="\\d+s"': {
+                "flops": 0.5,
+                "loss": None,
+                "train": X,
+                "valid": None,
+                "distill": "logits",
+                "time": 1,
+            },
             "too short.*useful training": {"flops": 0.5, "time": 1},
             "mode is 'training'": {"flops": 0.5, "mode": "training"},
             "cannot be met.* of the parameters": {"parameters": 0.001},

@@ -78,7 +78,7 @@ class FolderTest(CommandCase):
 
         self.assertEqual({*json.loads(printed)}, {"run", "models", "warnings"})
         [record] = json.loads(printed)["models"]
-        documented = "folder lines original library bound numbers method files onnx contents"
+        documented = "folder lines original library bound numbers intervals changes fault method files onnx contents"
         self.assertEqual({*record}, {*documented.split()})
         self.assertEqual((record["original"]["name"], record["original"]["licence"]), ("given", {"license": "mit"}))
         self.assertLessEqual(record["numbers"]["flops_share"], 0.5)

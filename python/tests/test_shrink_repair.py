@@ -19,6 +19,7 @@ from actornas._shrink.trace.elastic import Shape
 from actornas._shrink.trace.padding import Masks, Padding
 from search_case import SearchCase
 from shrink_case import Custom, X, prepare, student, trained, write
+from sklearn.metrics import balanced_accuracy_score
 from torch import nn
 from torch.nn import functional as F
 from torch.utils.data import DataLoader
@@ -147,7 +148,7 @@ class DistanceTest(unittest.TestCase):
             )
             found.append((distance, [fit.mean for fit in prepared.students.repair.fits]))
 
-        self.assertEqual(prepared.goal.comparison.text(), "start_logits and end_logits as logits")
+        self.assertEqual(prepared.goal.comparison.text(), "start_logits and end_logits as tokens")
         torch.testing.assert_close(found[0][0], found[1][0])
         torch.testing.assert_close(found[0][1], found[1][1], rtol=0, atol=0.25)
 
@@ -226,7 +227,7 @@ class UnusualCallsTest(unittest.TestCase):
 
         prepared = prepare(model, lambda model, x: model(x)[0].sum(), X[:32])
 
-        self.assertEqual(prepared.goal.comparison.text(), "output 0 and output 1 as logits")
+        self.assertEqual(prepared.goal.comparison.text(), "output 0 and output 1 as values")
 
     def test_tokens_before_rows_are_found_in_a_batch_with_as_many_of_both(self):
         def forward(ids, words, first, last):
@@ -265,7 +266,7 @@ class UnusualCallsTest(unittest.TestCase):
 class WithoutLabelsTest(SearchCase):
     def shrink(self, model, **arguments):
         with warnings.catch_warnings(record=True, action="always") as raised:
-            usual = {"minibatches": 60, "settings": {"search.epochs": 1}, "quiet": True}
+            usual = {"distill": "logits", "minibatches": 60, "settings": {"search.epochs": 1}, "quiet": True}
             models = actornas.shrink(model, **usual | arguments)
         return models, " ".join(str(one.message) for one in raised)
 
@@ -276,9 +277,8 @@ class WithoutLabelsTest(SearchCase):
 
         own, original = models[0].load()(X[1000:]), model(X[1000:])
         self.assertIn("It has the repaired weights", str(models))
-        self.assertAlmostEqual(
-            models[0].numbers["agreement"], (own.argmax(1) == original.argmax(1)).float().mean().item(), 5
-        )
+        kept = balanced_accuracy_score(original.argmax(1), own.argmax(1))
+        self.assertAlmostEqual(models[0].numbers["agreement"], kept, 5)
         self.assertGreater(models[0].numbers["agreement"], 0.9)
         self.assertNotIn("ruined", warned)
 
@@ -291,10 +291,10 @@ class WithoutLabelsTest(SearchCase):
         )
         nn.init.normal_(model.layers[0].weight)
 
-        models, warned = self.shrink(model, train=list(X.split(40)), flops=0.05)
+        with self.assertRaisesRegex(actornas.QualityError, r"is ruined: .* is only 0\.\d+.* looser bound") as raised:
+            self.shrink(model, train=list(X.split(40)), flops=0.05)
 
-        self.assertRegex(warned, r"probably ruined: it agrees with the original in only \d+% .* looser bound")
-        self.assertIn("on 3 batches held out of train", " ".join(str(models).split()))
+        self.assertIn("3 batches, which have neither trained", " ".join(str(raised.exception.closest).split()))
 
     def test_a_model_of_16_bits_comes_back_with_them(self):
         model, inputs = trained().eval().bfloat16(), X.bfloat16()

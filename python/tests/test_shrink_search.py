@@ -3,7 +3,6 @@
 import dataclasses
 import json
 import unittest
-import warnings
 from unittest import mock
 
 import actornas
@@ -98,7 +97,7 @@ def timed_by_layers(modules, call, _):
 class LatencyTest(SearchCase):
     @mock.patch("actornas._shrink.deliver.export.latencies", timed_by_layers)
     def test_the_fixed_time_of_blocks_makes_the_model_skip_one(self):
-        [small] = shrink(trained(), latency=0.33, minibatches=10, learning_rate=1e-3)
+        [small] = shrink(trained(), latency=0.33, minibatches=10, learning_rate=1e-3, distill=None)
 
         self.assertTrue(small.skipped)
         self.assertLessEqual(small.numbers["latency_share"], 0.33)
@@ -152,22 +151,24 @@ class QualityTest(SearchCase):
         self.assertLess(small.numbers["flops_share"], 0.5)
         torch.testing.assert_close(actornas.restore(models.folder, trained())(X), small.load()(X))
 
-    def test_the_closest_model_comes_with_a_warning_if_none_has_the_quality(self):
+    def test_the_closest_model_comes_with_an_error_if_none_has_the_quality(self):
         def accuracy(model, batch):
             return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
 
-        with warnings.catch_warnings(record=True, action="always") as raised:
-            models = shrink(trained(), evaluate=accuracy, at_least={"accuracy": 1}, minibatches=20, learning_rate=1e-3)
+        with self.assertRaisesRegex(actornas.QualityError, "No model has accuracy 1.*original has only") as raised:
+            shrink(trained(), evaluate=accuracy, at_least={"accuracy": 1}, minibatches=20, learning_rate=1e-3)
 
+        models = raised.exception.closest
         entrants = json.loads((models.folder / "best/finals.json").read_text())["entrants"]
         best = max(one["numbers"]["accuracy"] for one in entrants if one["folder"])
         self.assertEqual([small.numbers["accuracy"] for small in models], [best])
-        self.assertRegex(" ".join(str(one.message) for one in raised), "No model has accuracy 1.*original has only")
 
 
 class TrialsTest(SearchCase):
     def test_two_workers_fill_each_bound_in_turn(self):
-        models = actornas.shrink(trained(), train=X, flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True)
+        models = actornas.shrink(
+            trained(), train=X, distill="logits", flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True
+        )
 
         trials = [row for row in actornas.load(models.folder) if row["stage"] == "controller"]
         sizes = [row["size"] for row in trials]
@@ -176,7 +177,9 @@ class TrialsTest(SearchCase):
         self.assertEqual(len({row["worker"] for row in trials}), 2)
 
     def test_the_search_ends_when_it_gains_nothing_and_the_result_has_the_gain_over_uniform_sizes(self):
-        models = actornas.shrink(trained(), train=X, flops=0.3, minibatches=20, learning_rate=1e-9, quiet=True)
+        models = actornas.shrink(
+            trained(), train=X, distill="logits", flops=0.3, minibatches=20, learning_rate=1e-9, quiet=True
+        )
 
         losses = [row["loss"] for row in actornas.load(models.folder) if row["stage"] == "controller"]
         self.assertEqual(len(losses) - 1 - losses.index(min(filter(None, losses))), 40)

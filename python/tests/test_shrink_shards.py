@@ -53,7 +53,7 @@ class ShardsTest(SearchCase):
                 own.finish()
             torch.testing.assert_close(found.moments[reader].covariance, moments.covariance, atol=1e-4, rtol=1e-3)
             torch.testing.assert_close(found.moments[reader].gradients, moments.gradients, atol=1e-4, rtol=1e-3)
-        self.assertEqual(os.listdir(), [])
+        self.assertEqual(os.listdir("runs"), [])
 
     def test_a_fault_of_the_data_has_the_same_message_as_in_one_process(self):
         shards, rows = shards_of(Division(2, parts=2)), X[:64].clone()
@@ -64,8 +64,9 @@ class ShardsTest(SearchCase):
             sharing.sums_of(shards, CPU, {"workers.count": 1}, None)
 
     def test_a_call_whose_workers_calibrate_leaves_one_run(self):
-        with divided(Division(2, parts=4)):
+        with divided(Division(2, parts=4)), mock.patch.object(sharing, "sums_of", wraps=sharing.sums_of) as shared:
             models = shrink(trained(), flops=0.5, workers=2, minibatches=40)
 
+        shared.assert_called_once()
         self.assertLess(models[0].numbers["loss"], 1.3 * models.original["loss"])
         self.assertEqual([one for one in os.listdir("runs") if not one.startswith(".")], [models.folder.name])

@@ -55,7 +55,7 @@ class PlanTest(unittest.TestCase):
             original = prepared.original
             original.request = dataclasses.replace(original.request, seconds=seconds, began=time.monotonic())
             original.row_seconds = 0.001
-            return plan.make(prepared, workers, 0, continues=False)
+            return plan.make(prepared, plan.Team(workers, workers), 0, continues=False)
 
     def test_most_of_the_time_trains_and_each_worker_adds_steps(self):
         one, two = self.plan(300), self.plan(300, workers=2)
@@ -74,15 +74,29 @@ class PlanTest(unittest.TestCase):
         self.assertIsNone(short.augmentation)
 
     def test_the_workers_calibrate_only_if_that_ends_sooner(self):
-        with mock.patch("os.cpu_count", return_value=16), mock.patch("torch.get_num_threads", return_value=1):
-            alone, short, long = self.plan(300), self.plan(22, workers=4), self.plan(300, workers=4)
+        alone, short, long = self.plan(600), self.plan(60, workers=4), self.plan(600, workers=4)
 
         self.assertEqual([own.division.shards for own in (alone, short, long)], [1, 1, 8])
         self.assertLess(long.calibration.seconds, alone.calibration.seconds / 3)
         self.assertIn("calibrate 8 shards", long.text(CPU))
 
+    def test_no_calibration_waits_for_a_busy_cluster_or_leaves_a_gpu_for_processors(self):
+        def readers(device, devices, is_busy):
+            with mock.patch("actornas._client.submitting.status_of", return_value=(devices, is_busy)):
+                return launch.team(mock.Mock(cluster="lab"), torch.device(device)).readers
+
+        self.assertEqual([readers("cpu", ["cpu"] * 3, is_busy) for is_busy in (False, True)], [3, 1])
+        self.assertEqual([readers("cuda", ["gpu:0", own], False) for own in ("gpu:1", "cpu")], [2, 1])
+
+    def test_without_time_for_comparing_only_the_usual_design_remains(self):
+        prepared = prepare(trained(), None, X)
+        hurried = Designs(prepared, dataclasses.replace(prepared.plan, comparing=-1), prepared.students)
+
+        self.assertEqual(len(hurried.within(prepared.space, 0.5)), 1)
+        self.assertGreater(len(prepared.designs.within(prepared.space, 0.5)), 1)
+
     def test_layers_get_owners_if_the_sums_are_too_large_to_send(self):
-        divisions = [plan.Division.among(8, size, batches=100) for size in (1e8, 1e9, 1e10)]
+        divisions = [plan.Division.among(8, size, batches=100, layers=12) for size in (1e8, 1e9, 1e10)]
 
         self.assertEqual([(own.parts, own.owners) for own in divisions], [(16, 1), (2, 4), (1, 8)])
 
@@ -252,7 +266,7 @@ class NoiseTest(unittest.TestCase):
 class MoreTimeTest(SearchCase):
     def shrink(self, model, seconds, **arguments):
         with warnings.catch_warnings(action="ignore"), costly():
-            return actornas.shrink(model, train=X, flops=0.3, time=seconds, quiet=True, **arguments)
+            return actornas.shrink(model, train=X, distill="logits", flops=0.3, time=seconds, quiet=True, **arguments)
 
     def test_the_same_call_with_more_time_continues_from_the_model_and_its_held_out_rows(self, _):
         model = trained()

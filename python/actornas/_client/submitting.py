@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from . import configuration, inputs
+from .diagnostics import warn
 from .launcher import (
     ConfigurationError,
     NasProcess,
@@ -113,12 +114,15 @@ def discard(cluster: str, name: str) -> None:
         if call("rm", "--yes", f"--core={cluster}", "--", name).returncode in (0, _MISSING):
             return
         call("stop", f"--core={cluster}", name)
+    warn(f"The search {name} at {cluster} is no longer needed, but cannot be deleted. Use nas rm.")
 
 
-def workers_of(cluster: str) -> int:
-    """Returns the workers that a cluster has now."""
-    nodes = json.loads(checked(call("status", "--json", f"--core={cluster}")).stdout)["nodes"]
-    return sum(len(node["devices"]) for node in nodes if node["reachable"] and not node["draining"])
+def status_of(cluster: str) -> tuple[list[str], bool]:
+    """Returns the device of each worker that a cluster has now, and whether a search is open."""
+    status = json.loads(checked(call("status", "--json", f"--core={cluster}")).stdout)
+    nodes = (node for node in status["nodes"] if node["reachable"] and not node["draining"])
+    is_busy = any(search["stage"] in ("starting", "broken", *_OPEN) for search in status["searches"])
+    return [device for node in nodes for device in node["devices"]], is_busy
 
 
 def _shown(cluster: str, name: str) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from typing import Any
 
 GRAPH, CONSTANTS, CHOICES, LAYERS = "model.pt2", "constants.safetensors", "choices.json", "layers.json"
 DATA, INFERENCE, OUTPUTS = "data.json", "inference.pt2", "outputs.json"
+QUALITY, CHOSEN = "quality.json", "chosen.json"
 FETCHED = "actornas-fetched"
 """Has the results of clusters. A folder in runs/ would hide the cluster's run from the commands of nas."""
 

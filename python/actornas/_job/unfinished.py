@@ -65,7 +65,7 @@ def _within(folder: Path, bound: float | None, given: Path) -> Path:
     bounds = sorted(bounds_in(folder), reverse=True)
     if bound is None and len(bounds) <= 1:
         return folder
-    if bound is None and (folder / LAYERS).exists() and "at_least" in read_json(folder / LAYERS):
+    if bound is None and (folder / LAYERS).exists() and read_json(folder / LAYERS).keys() & {"at_least", "max_loss"}:
         bound = bounds[0]  # the largest model is the likeliest to have the quality
     if bound not in bounds:
         raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import numbers
+import os
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from time import monotonic
@@ -11,10 +12,12 @@ from typing import Any
 
 from .._client import submitting
 from .._client.launcher import ConfigurationError, find
+from .._client.wording import relative
 from .._job import arguments
 from .._supernet.split import Batch
 from . import packages
-from .request import ONNX_RUNTIME, PYTORCH, Request
+from .errors import QualityError
+from .request import ONNX_RUNTIME, PYTORCH, Fields, Request
 from .results import SmallerModels
 from .search.quality import RUNGS
 from .user_types import Model, Result, Row
@@ -35,9 +38,12 @@ def shrink(
     latency_ms: float | Sequence[float] | None = None,
     agreement: float | None = None,
     at_least: Mapping[str, float] | None = None,
+    max_loss: float | None = None,
     time: str | float | timedelta | None = None,
     evaluate: Callable[[Model, Batch], Mapping[str, Any]] | None = None,
     test: object = None,
+    processor: Any = None,
+    by: str | Callable[[Row], object] | None = None,
     batch_size: int = 64,
     collate: Callable[[list[Row]], Batch] | None = None,
     latency_batch_size: int | None = None,
@@ -67,7 +73,7 @@ def shrink(
         model: A trained torch.nn.Module. It stays unchanged.
         train: A list of rows, a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
             It needs no labels.
-        valid: The data that ranks architectures. The default is a part of `train`.
+        valid: The data that ranks architectures. By default, a part of `train` does so, and another one reports.
         loss: (model, batch) -> a tensor to minimize beside the distance from the original. It then ranks the
             architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as
             positional ones.
@@ -75,12 +81,15 @@ def shrink(
         parameters: The bounds as shares or as numbers of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
         latency_ms: The same as milliseconds for one batch on this machine.
-        agreement: In the place of a bound, the least agreement with the original on `valid`, as in `0.97`. For vectors,
-            that is the similarity. The result then has the one model with the fewest FLOPs that reaches it.
+        agreement: In the place of a bound, the least agreement with the original on `valid`, as in `0.97`.
+            The result then has the one model with the fewest FLOPs that reaches it.
         at_least: The same for numbers of `evaluate`, as in `{"accuracy": 0.9}`.
-        time: The time for everything, in seconds or as in `"10m"`.
+        max_loss: The same for the most points that the score of a labelled file may fall, as in `1`.
+        time: The time for everything but scoring such a file, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
-        test: The data for the numbers `test_*`.
+        test: The data for the numbers `test_*`. Or the path of labelled rows, which get the task's usual score.
+        processor: The tokenizer or processor, if those rows are tagged words, questions, a decoder's texts or pictures.
+        by: Shows what was lost by a column of those rows, or by a function of a row of `train`.
         batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own
             collate function.
         collate: Turns a list of rows into a batch.
@@ -92,9 +101,9 @@ def shrink(
         outputs: The outputs that matter, by their names or places. Or a function (model, batch) -> outputs, which
             calls the model and may pool its result. The default is all that are named logits, or else all.
             With `loss`, it is the first, all others of its shape, and those logits.
-        distill: What these outputs are: `"logits"`, `"values"` such as those of a regression, or `"directions"` such
-            as embeddings. A dict says it for each name. `"auto"` means logits, except that without `loss`, an output
-            with another name has values. With None, the smaller models learn from `loss` alone.
+        distill: What these outputs are: `"logits"` of classes, those of several `"labels"` or of `"tokens"`, `"values"`
+            such as those of a regression, or `"directions"` such as embeddings. A dict says it for each name. `"auto"`
+            asks the model's config, the output's name and `loss`. With None, the models learn from `loss` alone.
         mask: (batch) -> a tensor [rows, tokens] that is 0 for padding. The default is `attention_mask`.
         equal_layers: Whether all layers of a model of transformers get the same sizes, so that it loads without
             `trust_remote_code`. The default is True with `loss`, and False without it.
@@ -110,6 +119,7 @@ def shrink(
 
     Raises:
         ConfigurationError: An argument is wrong, the model cannot be traced, or a bound or the time cannot be met.
+        QualityError: All models are ruined, or none has the wanted quality.
         SearchError: The search has failed.
     """
     began = monotonic()
@@ -117,7 +127,9 @@ def shrink(
     shares = {"flops": flops, "parameters": parameters, "latency": latency}
     amounts = _amounts_in({"flops": flops, "parameters": parameters, "latency_ms": latency_ms}, latency)
     shares |= {name: [_USUAL_SIZE * amount / max(own) for amount in own] for name, own in amounts.items()}
-    measure, bounds = bounds_of(shares, bool(least), takes_amounts=True)
+    measure, bounds = bounds_of(shares, bool(least) + (max_loss is not None), takes_amounts=True)
+    labelled = test if isinstance(test, (str, os.PathLike)) else None
+    check_loss(max_loss, labelled)
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -144,7 +156,11 @@ def shrink(
     request = Request(
         model=model,
         data={"train": train}
-        | {name: rows for name, rows in {"valid": valid, "test": test}.items() if rows is not None},
+        | {
+            name: rows
+            for name, rows in {"valid": valid, "test": None if labelled else test}.items()
+            if rows is not None
+        },
         measure=measure,
         bounds=bounds,
         loss=loss,
@@ -158,6 +174,11 @@ def shrink(
         latency_batch_size=latency_batch_size,
         latency_runtime=latency_runtime,
         at_least=least,
+        max_loss=max_loss,
+        labelled=labelled,
+        processor=processor,
+        by=by if callable(by) else None,
+        fields=Fields(group=by if isinstance(by, str) else None),
         amounts=amounts.get(measure, ()),
         keep=list(keep) if isinstance(keep, (list, tuple, set)) else [keep],
         multiple_of=multiple_of,
@@ -174,19 +195,33 @@ def shrink(
         models = steps.shrink(request)
     if not quiet:
         print(models._text(warnings=()), flush=True)  # they have just been raised
+    if all(model.fault for model in models):
+        error = QualityError(
+            f"{' '.join(str(model.fault) for model in models)} The error has it as closest[0], and "
+            f"actornas.restore loads it from {relative(models.folder)}. To train it on, repeat the call with more time."
+        )
+        error.closest = models
+        raise error
     return models
 
 
+def check_loss(max_loss: object, labelled: object) -> None:
+    if max_loss is not None and not (isinstance(max_loss, numbers.Real) and 0 < float(max_loss) < 100):
+        raise ConfigurationError(f"max_loss is {max_loss!r:.80}. It must be points above 0 and below 100, as in 1.")
+    if max_loss is not None and not labelled:
+        raise ConfigurationError('max_loss needs labelled rows, as in test="labelled.csv". For evaluate, use at_least.')
+
+
 def _check_comparison(loss: object, outputs: object, distill: object, mask: object) -> None:
-    kinds = ("logits", "values", "directions")
+    kinds = ("logits", "tokens", "labels", "values", "directions")
     if isinstance(distill, Mapping):
         is_right = bool(distill) and all(isinstance(name, str) and kind in kinds for name, kind in distill.items())
     else:
         is_right = distill in (*kinds, "auto") or (distill is None and loss is not None)
     if not is_right:
         raise ConfigurationError(
-            f'distill is {distill!r:.80}. It must be "logits", "values", "directions" or "auto", or a dict of these by '
-            "the names of outputs. With loss, it may be None."
+            f'distill is {distill!r:.80}. It must be "logits", "tokens", "labels", "values", "directions" '
+            'or "auto", or a dict of these by the names of outputs. With loss, it may be None.'
         )
     names = outputs if isinstance(outputs, (list, tuple)) else [outputs]
     if not (outputs is None or callable(outputs) or (names and all(isinstance(name, (str, int)) for name in names))):
@@ -235,12 +270,12 @@ def _amounts_in(given: Mapping[str, Any], latency: object) -> dict[str, list[flo
     return found
 
 
-def bounds_of(given: Mapping[str, Any], has_quality: bool, takes_amounts: bool = False) -> tuple[str, list[float]]:
+def bounds_of(given: Mapping[str, Any], has_quality: int, takes_amounts: bool = False) -> tuple[str, list[float]]:
     named = [(measure, value) for measure, value in given.items() if value is not None]
     if len(named) + has_quality != 1:
         raise ConfigurationError(
             "shrink() needs exactly one of flops, parameters and latency, as in flops=[0.5, 0.25]. "
-            "Or it needs a quality in their place, as in agreement=0.97."
+            "Or it needs a quality in their place, as in agreement=0.97 or max_loss=1."
         )
     if has_quality:
         return "flops", [_USUAL_SIZE * rung for rung in RUNGS]

@@ -13,7 +13,7 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -23,12 +23,15 @@ from .._client.wording import relative
 from .._job import arguments, screen
 from . import api, packages
 from .deliver import destination
+from .errors import DataError, QualityError
 from .packages import UnfitMachineError
-from .request import Request
+from .request import Fields, Request
 from .user_types import Row
 
 if TYPE_CHECKING:
+    from .deliver.card import SavedModel
     from .libraries.library import Published
+    from .results import SmallerModels
 
 # The exit codes of nas.
 _CONFIGURATION, _FAILED, _INTERRUPTED = 3, 5, 130
@@ -47,11 +50,11 @@ _WORDING = {
     r"\btime is\b": "--time is",
     r"\b(flops|parameters|latency|agreement)(?: is|=) ?(?=[\[\d-])": r"--\1 ",
     r"\bpass (flops)\b": r"pass --\1",
+    r"\bmax_loss is\b": "--max-loss is",
     r"overwrite=True": "--overwrite",
     r"as in name='(\w+)'": r"as in --run-id \1",
     r"(With|pass|or) equal_layers=False": r"\1 no --equal-layers",
-    r"held out of train": "held out of the data",
-    r"more rows in train": "more rows",
+    r"rows in train": "rows",
     r" See result\.whole\.": "",
     r"[Rr]epeat the call( of shrink\(\))?": "repeat the command",
     r" actornas\.restore loads any model so far\.| Use actornas\.restore or torch\.save\.?": "",
@@ -63,10 +66,6 @@ class _UsageError(ConfigurationError):
     _exit_code = 2
 
 
-class _DataError(ConfigurationError):
-    _exit_code = 4
-
-
 def worded(text: str) -> str:
     """Names the command's options in the place of the arguments of shrink()."""
     return functools.reduce(lambda found, pair: re.sub(pair[0], pair[1], found), _WORDING.items(), text)
@@ -75,11 +74,19 @@ def worded(text: str) -> str:
 def run(options: Mapping[str, Any], warned: list[str]) -> None:
     measure, bounds, least, seconds = _checked(options)
     out = Path(options["out"])
-    folders = [out] if least or len(bounds) == 1 else [out / f"{measure}-{bound:g}" for bound in bounds]
+    folders = (
+        [out]
+        if least or options["max_loss"] or len(bounds) == 1
+        else [out / f"{measure}-{bound:g}" for bound in bounds]
+    )
     for folder in folders:
         destination.require_free(folder, options["overwrite"])
     packages.require("nas shrink", "torch", "huggingface_hub", *["cloudpickle"] * bool(options["core"]))
     packages.require("ONNX", *packages.ONNX * (options["onnx"] or options["latency_runtime"] != "pytorch"))
+    if options["test"] and not os.path.exists(options["test"]):
+        raise DataError(
+            f"--test {options['test']} does not exist. Name a file of labelled rows, or a folder of pictures."
+        )
     if options["core"]:
         submitting.require_reachable(options["core"])
     with status_line.step("loading the model", options["quiet"]):
@@ -98,6 +105,12 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         **given | ({"batch_size": options["batch_size"]} if options["batch_size"] else {}),
         **{name: options[name] for name in ("latency_batch_size", "latency_runtime", "equal_layers", "seed", "quiet")},
         at_least=least,
+        max_loss=options["max_loss"],
+        labelled=options["test"],
+        fields=Fields(options["text_field"], options["pair_field"], options["label_field"], options["by"]),
+        by=_groups(options),
+        processor=published.processor,
+        tokens=options["max_tokens"],
         keys=keys,
         began=time.monotonic(),
         seconds=seconds,
@@ -108,17 +121,33 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
     )
     with own_generators(), reusing_memory():
         models = steps.shrink(request)
-    saved = []
+    faults = [] if options["force"] else [model.fault for model in models if model.fault]
+    _print(options, models, _save(options, models, folders, published), warned)
+    if faults:
+        again = shlex.join(["--run-id", models.folder.name, "--force", *["--overwrite"] * (len(faults) < len(models))])
+        raise QualityError(
+            f"{' '.join(faults)}\nSuch a model is not written, and stays in {relative(models.folder)}. "
+            f"To train it on, repeat the command with more --time. To write it as it is, add {again}"
+        )
+
+
+def _save(
+    options: Mapping[str, Any], models: SmallerModels, folders: list[Path], published: Published
+) -> list[SavedModel]:
+    saved, wishes = [], {name: options[name] for name in ("onnx", "overwrite", "force")}
     try:
         for model, folder in zip(models, folders):
-            with status_line.step(f"writing and measuring {folder}", options["quiet"]):
-                saved.append(
-                    model.save(folder, published.processor, onnx=options["onnx"], overwrite=options["overwrite"])
-                )
+            if options["force"] or not model.fault:
+                with status_line.step(f"writing and measuring {folder}", options["quiet"]):
+                    saved.append(model.save(folder, published.processor, **wishes))
     except BaseException:
         again = shlex.join(["--run-id", models.folder.name, *(["--overwrite"] if saved else [])])
         print(f"To write the folder without another search, repeat the command with {again}", file=sys.stderr)
         raise
+    return saved
+
+
+def _print(options: Mapping[str, Any], models: SmallerModels, saved: list[SavedModel], warned: list[str]) -> None:
     if options["json"]:
         records = [
             {
@@ -138,7 +167,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         *models._table(),
         *notes,
         *files,
-        f"\nSee all layers: {screen.show_command(models.folder, models._cluster)}",
+        f"\nSee what it lost: {screen.show_command(models.folder, models._cluster)}",
         *screen.warnings([*map(worded, models._warnings)], screen.HEIGHT // 3),
         sep="\n",
     )
@@ -148,7 +177,8 @@ def _checked(options: Mapping[str, Any]) -> tuple[str, list[float], dict[str, fl
     try:
         least = api.least_values(options["agreement"], None)
         shares = {name: options[name] or None for name in ("flops", "parameters", "latency")}
-        return *api.bounds_of(shares, bool(least)), least, arguments.seconds(options["time"])
+        api.check_loss(options["max_loss"], options["test"])
+        return *api.bounds_of(shares, bool(least or options["max_loss"])), least, arguments.seconds(options["time"])
     except ConfigurationError as error:
         raise _UsageError(str(error).replace("seconds above 0, or a text", "a time")) from error
 
@@ -199,9 +229,9 @@ def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], 
         PICTURES: "pictures. Name a folder with JPEG, PNG or WebP files",
     }[published.reads[0]]
     if kind not in published.reads:
-        raise _DataError(f"{options['data']} has {kind}, but {options['model']} reads {wanted}.")
+        raise DataError(f"{options['data']} has {kind}, but {options['model']} reads {wanted}.")
     if kind != published.reads[0] == PAIRS and options["pair_field"] is None:
-        raise _DataError(
+        raise DataError(
             f"{options['model']} gives one score. If it is a reranker, it needs {wanted}. "
             "If it scores single texts, say so with an empty --pair-field="
         )
@@ -211,13 +241,42 @@ def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], 
 
         rows = pictures.rows(rows, travels=bool(options["core"]))
         given["collate"] = functools.partial(pictures.collate, given["collate"])
-    rows = published.arranged(rows) if rows else rows
+    if published.is_decoder:
+        rows, given = _of_decoder(options, published, rows)
+    else:
+        rows = published.arranged(rows) if rows else rows
     if len(rows) < _LEAST_ROWS:
-        raise _DataError(
+        raise DataError(
             f"{options['data']} is too short: it gives {len(rows)} of the {_LEAST_ROWS} rows that the model needs at "
             "least. A good result needs a few thousand texts, or a few hundred pictures.",
         )
     return rows, given
+
+
+def _of_decoder(options: Mapping[str, Any], published: Published, texts: list[str]) -> tuple[list[Row], dict[str, Any]]:
+    from .libraries import decoders
+
+    tokenizer, given = published.processor, dict(published.arguments)
+    if tokenizer.chat_template and not options["no_chat"]:
+        if "conversations" in options:
+            return decoders.chats(tokenizer, options["max_tokens"], options["conversations"]), given | {
+                "collate": decoders.padded
+            }
+        if texts and not decoders.have_template(tokenizer, texts):
+            raise DataError(
+                f"{options['model']} has a chat template, but {options['data']} has plain texts. The smaller model "
+                'would forget how to chat. Give JSON lines such as {"messages": [{"role": "user", "content": "Hi"}, '
+                '{"role": "assistant", "content": "Hello"}]}. If the model only continues texts, add --no-chat.'
+            )
+    return published.arranged(decoders.distinct_texts(texts)) if texts else [], given
+
+
+def _groups(options: Mapping[str, Any]) -> Callable[[Row], object] | None:
+    """Returns the column that --by names, for a row of the data."""
+    if options["by"] and "groups" not in options and not options["test"]:
+        raise DataError(options.get("without_groups", ["--by needs a table or JSON lines."])[0])
+    groups = dict(options.get("groups", ()))
+    return (lambda row: groups.get(row if isinstance(row, str) else row[0])) if groups else None
 
 
 def _stop_with_nas() -> None:

@@ -15,7 +15,6 @@ from .._job.folder import FETCHED, LAYERS, read_json
 from .._supernet.recipe import Choices
 from .deliver import model_files
 from .request import Request
-from .search import quality
 
 _LONGER = "-longer-"
 
@@ -93,16 +92,13 @@ def _seconds_of(run: Path) -> float:
 
 
 def _read(run: Path) -> Earlier | None:
-    """Returns None if a bound lacks its model, or if no size has reached the wanted quality."""
+    """Returns None if a bound lacks its model."""
     best, call = run / "best", _call_in(run)
     entrants, bounds = read_json(best / "finals.json")["entrants"], call["settings"]["bounds"]
     try:
         winners = {bound: front.winner(entrants, bounds, bound) for bound in bounds}
         models = {bound: _model(best, winner) for bound, winner in winners.items()}
     except (SearchError, FileNotFoundError):
-        return None
-    at_least = model_files.layers_in(best).get("at_least", {})
-    if all(quality.shortfall(winner["numbers"], at_least) for winner in winners.values()):
         return None
     return Earlier(run, call["held_out"], call["settings"], models, call["trainings"])
 

@@ -9,7 +9,7 @@ import sys
 from .._client.launcher import ConfigurationError
 
 ONNX = "onnx", "onnxruntime", "onnxscript"
-_MODULES = {"pillow": "PIL", "sentence-transformers": "sentence_transformers"}
+_MODULES = {"pillow": "PIL", "sentence-transformers": "sentence_transformers", "scikit-learn": "sklearn"}
 
 
 class UnfitMachineError(ConfigurationError):

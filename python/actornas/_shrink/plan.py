@@ -1,11 +1,10 @@
-"""Decides each mode and each time of a call, once. Without `time`, only the choice of kernels is timed."""
+"""Decides each mode and each time of a call, once. With one worker and no `time`, only kernels are timed."""
 
 from __future__ import annotations
 
 import dataclasses
 import itertools
 import math
-import os
 import statistics
 from collections.abc import Iterable, Iterator
 from time import monotonic
@@ -19,7 +18,7 @@ from .distil import optimizers
 from .distil.augmentation import Augmentation
 from .distil.distillation import Teacher
 from .distil.optimizers import Optimizer
-from .repair.calibration import MOST_INPUTS, readers_of
+from .repair.calibration import MOST_INPUTS, SAMPLES_PER_INPUT, readers_of
 from .request import Request
 from .trace import arithmetic
 from .trace.network import Network
@@ -53,6 +52,9 @@ _SAMPLES_PER_INPUT, _CALIBRATED_ROWS, _LEAST_CALIBRATION, _MOST_CALIBRATION = 3,
 _CALIBRATED_MINIBATCHES, _LEAST_CALIBRATED_BATCHES = 0.42, 8
 # A worker's sums travel at about this speed, and all shards together have at most so many bytes.
 _BYTES_PER_SECOND, _MOST_SENT_BYTES = 1e8, 2e9
+# Their search needs the time for starting nas and Python. On a cluster, each shard is fetched by a command, and the
+# model is written, packed, sent and read.
+_SHARING_SECONDS, _FETCHING_SECONDS, _SENDINGS = 12, 1.5, 4
 # Of a calibrated row, this share goes into the sums. The owners of layers divide only that.
 _SUMMING = 0.4
 # Comparing the simple designs may take this share of the rest. Then the best one so far stays.
@@ -99,6 +101,14 @@ class Effort:
 
 
 @dataclasses.dataclass(frozen=True)
+class Team:
+    """The workers of a call. `readers` counts those that would each calibrate as fast as the caller, if several do."""
+
+    workers: int = 1
+    readers: int = 1
+
+
+@dataclasses.dataclass(frozen=True)
 class Division:
     """How some workers share the calibration. With one shard, the caller reads it.
 
@@ -112,11 +122,11 @@ class Division:
     owners: int = 1
 
     @staticmethod
-    def among(workers: int, size: float, batches: int) -> Division:
+    def among(workers: int, size: float, batches: int, layers: int) -> Division:
         """`size` is the bytes of the sums. With two shards for each worker, a new or faster one gets more."""
         parts = max(1, min(2 * workers, int(_MOST_SENT_BYTES // max(1, size)), batches))
         parts -= parts % workers if parts > workers else 0
-        return Division(workers, parts, max(1, workers // parts))
+        return Division(workers, parts, max(1, min(layers, workers // parts)))
 
     @property
     def shards(self) -> int:
@@ -220,7 +230,7 @@ def _needed(original: Original, seconds: float) -> float:
     rows, size = original.batch_rows(), statistics.fmean(request.bounds)
     calibrated = _LEAST_CALIBRATED * rows * _CALIBRATED_ROW
     trained = _LEAST_USEFUL_STEPS * max(1, _LEAST_SHARE_OF_A_BATCH * rows) * (1 + _STUDENT_STEP * size)
-    measured = original.valid_rows(seconds) * (1 + _VALIDATIONS * size) + 3 * _tested_rows(original)
+    measured = original.valid_rows(seconds) * (3 + (2 + _VALIDATIONS) * size) + 3 * _tested_rows(original)
     models = len(request.bounds)
     passes = original.row_seconds * (calibrated + models * (trained + measured))
     solving = _solving_seconds(original, original.row_seconds / max(1, original.row_flops), _guessed_inputs(model))
@@ -236,14 +246,14 @@ def _guessed_inputs(model: torch.nn.Module) -> Iterator[int]:
             yield inputs
 
 
-def make(prepared: Prepared, workers: int, export_seconds: float, continues: bool) -> Plan:
+def make(prepared: Prepared, team: Team, export_seconds: float, continues: bool) -> Plan:
     """Divides the time that is left.
 
     Args:
         export_seconds: what an export for a bound on latency has taken.
         continues: whether the models of an earlier run train on, so that nothing else is due.
     """
-    original, request = prepared.original, prepared.original.request
+    original, request, workers = prepared.original, prepared.original.request, team.workers
     products, row_seconds = _speed(prepared)
     closing = _closing(prepared, export_seconds)
     rest = max(0, left(request) - closing - _before_training(prepared, workers))
@@ -251,7 +261,7 @@ def make(prepared: Prepared, workers: int, export_seconds: float, continues: boo
         flops = _for_a_row(prepared, prepared.space.elastic.cost("flops", prepared.space.elastic.full()))
         inputs = (inputs for inputs, _ in _readers(prepared))
         rest = max(0, rest - _solving_seconds(original, row_seconds / max(1, flops), inputs))
-    division, sharing = (Division(), 0.0) if continues else _division(prepared, workers, rest, row_seconds)
+    division, sharing = (Division(), 0.0) if continues else _division(prepared, team.readers, rest, row_seconds)
     rest = max(0, rest - sharing)
     calibration = Effort(0, 0) if continues else _calibration(prepared, rest, row_seconds, division.speed)
     trial_batches = _trial_batches(original)
@@ -266,7 +276,7 @@ def make(prepared: Prepared, workers: int, export_seconds: float, continues: boo
         training = max(0, rest - calibration.seconds - searching)
         steps = training / _step_seconds(request, workers, rows * row_seconds)
     is_brief = not original.is_cheap and steps < (_STEPS_WITH_TIME if request.seconds else _STEPS_WITHOUT_TIME)
-    size_tests = _size_tests(request, rest) if request.at_least and not (continues or is_brief) else Effort(0, 0)
+    size_tests = _size_tests(request, rest) if request.seeks_quality and not (continues or is_brief) else Effort(0, 0)
     if request.seconds and size_tests.seconds:
         steps *= max(0, 1 - size_tests.seconds / max(training, 1e-9))
     passes = steps * rows / original.splits["train"].size
@@ -318,9 +328,11 @@ def _tested_rows(original: Original) -> int:
 def _closing(prepared: Prepared, export_seconds: float) -> float:
     original = prepared.original
     models, valid, tested = len(original.request.bounds), original.splits["valid"].size, _tested_rows(original)
-    rows = (1 + models) * prepared.timed_rows + 2 * models * tested
+    rows: float = (1 + models) * prepared.timed_rows + 2 * models * tested
+    reported = original.data.reported or valid
+    rows += (1 + sum(original.request.bounds)) * reported
     if original.has_loss or original.task.evaluate or original.types:  # the last measurement
-        rows += (models + 2 * bool(original.types)) * (valid + tested)
+        rows += (models + 2 * bool(original.types)) * (reported + tested)
     delivery = models * (export_seconds + _DELIVERY * prepared.seconds) + rows * original.row_seconds
     return delivery + _saving(original, prepared.seconds)
 
@@ -332,8 +344,10 @@ def _saving(original: Original, trace_seconds: float) -> float:
         return 0
     seconds = _FOLDER * trace_seconds + 4 * original.batch_rows() * original.row_seconds
     if request.formats > 1:
-        seconds += _ONNX * trace_seconds + 2 * original.splits["valid"].size * original.row_seconds
-    return seconds * (1 if request.at_least else len(request.bounds))
+        seconds += (
+            _ONNX * trace_seconds + 2 * (original.splits["valid"].size + original.data.reported) * original.row_seconds
+        )
+    return seconds * (1 if request.seeks_quality else len(request.bounds))
 
 
 def _before_training(prepared: Prepared, workers: int) -> float:
@@ -363,15 +377,19 @@ def _calibrating(prepared: Prepared, rest: float, row_seconds: float) -> float:
 
 def _division(prepared: Prepared, workers: int, rest: float, row_seconds: float) -> tuple[Division, float]:
     """Returns the workers' division and the time for starting and collecting it, unless the caller is done sooner."""
-    original, size = prepared.original, 4 * sum(inputs**2 for inputs, _ in _readers(prepared))
-    train = original.splits["train"]
-    if not original.request.cluster:  # the caller's own threads, or its GPU, may be all that this machine has
-        cores, is_cpu = os.cpu_count() or 1, original.device.type == "cpu"
-        workers = min(workers, cores // torch.get_num_threads() if is_cpu else torch.cuda.device_count())
-    division = Division.among(max(1, workers), size, train.batches_per_pass(original.data.batch_size))
-    cost = _NEW_PROCESS * prepared.seconds + division.parts * size / _BYTES_PER_SECOND
-    alone = min(_calibrating(prepared, rest, row_seconds), train.size * _CALIBRATED_ROW * row_seconds)
-    pays = workers > 1 and cost < min(alone * (1 - 1 / division.speed), _MOST_CALIBRATION * rest / 2)
+    original, readers = prepared.original, _readers(prepared)
+    if workers < 2 or original.is_cheap or not readers:
+        return Division(), 0.0
+    train, size = original.splits["train"], 4 * sum(inputs**2 for inputs, _ in readers)
+    division = Division.among(workers, size, train.batches_per_pass(original.data.batch_size), len(readers))
+    cost = _SHARING_SECONDS + division.parts * size / _BYTES_PER_SECOND
+    if original.request.cluster:
+        weights = sum(tensor.nbytes for tensor in prepared.space.elastic.program.tensors.values())
+        cost += _FETCHING_SECONDS * division.shards + _SENDINGS * weights / _BYTES_PER_SECOND
+    # One process ends after a pass, or when each layer has enough samples.
+    rows = min(train.size, SAMPLES_PER_INPUT * max(inputs / positions for inputs, positions in readers))
+    alone = min(_calibrating(prepared, rest, row_seconds), rows * _CALIBRATED_ROW * row_seconds)
+    pays = cost < min(alone * (1 - 1 / division.speed), _MOST_CALIBRATION * rest / 2)
     return (division, cost) if pays else (Division(), 0.0)
 
 

@@ -3,13 +3,27 @@
 from __future__ import annotations
 
 import dataclasses
+import os
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from .._supernet.split import Batch
 from .user_types import Model, Result, Row
 
+if TYPE_CHECKING:
+    from .libraries.library import Head
+
 PYTORCH, ONNX_RUNTIME = "pytorch", "onnxruntime"
+
+
+@dataclasses.dataclass(frozen=True)
+class Fields:
+    """The columns of a labelled file that the user has named."""
+
+    text: str | None = None
+    pair: str | None = None
+    label: str | None = None
+    group: str | None = None
 
 
 @dataclasses.dataclass(frozen=True)
@@ -19,9 +33,13 @@ class Request:
     Attributes:
         data: `train`, and `valid` and `test` if they are given.
         measure: what the bounds are shares of: `flops`, `parameters` or `latency`.
-        bounds: with `at_least`, they only say how many models train, and about how small they are.
+        bounds: with a goal of quality, they only say how many models train, and about how small they are.
         amounts: the bounds, if they are no shares. The shares follow once the model is measured.
         at_least: also has `agreement`.
+        labelled: `test`, if that is the path of labelled rows.
+        by: returns the group of a row of `train`.
+        tokens: the user's limit on the length of a text.
+        head: what the model's library knows about its task.
         keys: the configuration that the arguments stand for.
         began: when the call began, by time.monotonic.
         seconds: its time, if it has any.
@@ -45,6 +63,13 @@ class Request:
     latency_batch_size: int | None = None
     latency_runtime: str = PYTORCH
     at_least: Mapping[str, float] = dataclasses.field(default_factory=dict)
+    max_loss: float | None = None
+    labelled: str | os.PathLike[str] | None = None
+    fields: Fields = dataclasses.field(default_factory=Fields)
+    by: Callable[[Row], object] | None = None
+    processor: Any = None
+    tokens: int | None = None
+    head: Head | None = None
     amounts: Sequence[float] = ()
     keep: Sequence[object] = ()
     multiple_of: int | None = None
@@ -59,6 +84,11 @@ class Request:
     origin: str | None = None
     formats: int = 0
     wording: Callable[[str], str] = str
+
+    @property
+    def seeks_quality(self) -> bool:
+        """Whether the call must find the size itself."""
+        return bool(self.at_least or self.max_loss)
 
     @property
     def output_names(self) -> list[str] | None:

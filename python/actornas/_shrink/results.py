@@ -12,8 +12,9 @@ from typing import Any
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import front, screen, table
-from .._job.folder import LAYERS
+from .._job.folder import CHOSEN, LAYERS, read_json
 from .deliver.card import SavedModel
+from .errors import QualityError
 from .search import quality
 
 
@@ -22,9 +23,12 @@ class SmallerModel:
 
     Attributes:
         bound: the share of the original that it may cost.
-        numbers: its `distance` from the original, its `agreement` or `similarity`, its `loss` and the numbers of
-            `evaluate`, also as `test_*`. Without a loss of yours, `loss` is the distance. It also has its `flops` per
-            row, `parameters` and `latency_ms`, each with its share of the original's, as in `flops_share`.
+        numbers: its `distance` from the original, its `agreement`, for vectors its `similarity`, its `loss` and the
+            numbers of `evaluate`. Those of `test` are `test_*`. Without a loss of yours, `loss` is the distance. It
+            also has its `flops` per row, `parameters` and `latency_ms`, each with a share, as in `flops_share`.
+        intervals: the ends of 95 % for the numbers that compare it with the original, and for usual scores.
+        changes: for each usual score, the `points` that it differs from the original's, with their `interval`.
+        fault: says why it should not be used, if it is ruined or misses the wanted quality.
         path: the file for `torch.export.load`.
         method: `searched`, or the name of the baseline model that was better, such as `uniform pruning`.
         widths: the channels or heads that each group has kept, by the name of its first layer.
@@ -46,6 +50,9 @@ class SmallerModel:
         self.widths: dict[str, int] = layers.get("channels", layers["widths"])
         self.skipped: list[str] = layers["skipped"]
         self.repaired: dict[str, float] = {}
+        self.intervals: dict[str, list[float]] = {}
+        self.changes: dict[str, dict[str, Any]] = {}
+        self.fault: str | None = None
         self._load = load
 
     @property
@@ -62,7 +69,13 @@ class SmallerModel:
         return self._load(self.path, device=device)
 
     def save(
-        self, folder: str | os.PathLike[str], processor: Any = None, *, onnx: bool = False, overwrite: bool = False
+        self,
+        folder: str | os.PathLike[str],
+        processor: Any = None,
+        *,
+        onnx: bool = False,
+        overwrite: bool = False,
+        force: bool = False,
     ) -> SavedModel:
         """Writes a folder that loads without actornas, with a model card. Returns its files, as loaded and measured.
 
@@ -71,9 +84,12 @@ class SmallerModel:
             processor: The tokenizer or the processor of a model of transformers, which is saved beside it.
             onnx: Whether to add ONNX files with 32 and with 8 bits.
             overwrite: Whether to replace a model that `save` has written there. After a failure, that model remains.
+            force: Whether to write a model that has a `fault`. Its card then says so.
         """
         if self._save is None:
             raise ConfigurationError("A pickled result cannot save. Repeat the call of shrink() with the run's name.")
+        if self.fault and not force:
+            raise QualityError(f"{self.fault} To write it all the same, pass force=True.")
         if not (processor is None or hasattr(processor, "save_pretrained")):
             raise ConfigurationError(f"processor is {processor!r:.80}. It must be a tokenizer or processor, or None.")
         return self._save(self, Path(folder), processor, bool(onnx), overwrite)
@@ -125,7 +141,8 @@ class SmallerModels(list[SmallerModel]):
 
     def _table(self) -> list[str]:
         models = [([f"{one.bound:g}", one.method], one.numbers) for one in self]
-        hidden = () if self._has_loss else ("loss", "test_loss")  # they repeat the distance
+        hidden = {"similarity", "test_similarity", "neighbours", "order"}  # a note or nas show has them
+        hidden |= set() if self._has_loss else {"loss", "test_loss"}  # they repeat the distance
         rows = [
             (names, {name: value for name, value in numbers.items() if name not in hidden})
             for names, numbers in [(["", "original"], self.original), *models]
@@ -136,8 +153,8 @@ class SmallerModels(list[SmallerModel]):
         lines = self._table()
         steps = [
             "",
-            "Load a model:    result[0].load(), or torch.export.load(result[0].path)",
-            f"See all layers:  {screen.show_command(self.folder, self._cluster)}",
+            "Load a model:     result[0].load(), or torch.export.load(result[0].path)",
+            f"See what it lost: {screen.show_command(self.folder, self._cluster)}",
         ]
         room = screen.HEIGHT - len(lines) - len(steps)
         warned = screen.warnings(warnings, room - 2)
@@ -155,6 +172,8 @@ def folder_of(given: Path, bound: float | None) -> Path:
             f"{given} has no model. It must be a run of shrink() or search_model(), as in runs/NAME."
         )
     layers = json.loads((best / LAYERS).read_text(encoding="utf-8"))
+    if bound is None and (best / CHOSEN).exists() and best not in (given, given.parent):
+        bound = read_json(best / CHOSEN)["bound"]
     if bound is None and layers.get("at_least") and best not in (given, given.parent):
         entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
         winners = [(own, front.winner(entrants, layers["bounds"], own)["numbers"]) for own in layers["bounds"]]

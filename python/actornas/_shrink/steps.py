@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
+from collections.abc import Iterator
+from time import monotonic
 
 from .._client.status_line import step
 from .._client.wording import relative
@@ -12,6 +15,7 @@ from .deliver import delivery, remarks
 from .distil.distillation import Teacher
 from .distil.students import Students
 from .job import Job
+from .labelled.scoring import Scoring, task_of, without_tested
 from .plan import Plan
 from .repair import least_squares, sharing
 from .repair.calibration import readers_of
@@ -34,10 +38,15 @@ _BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS = 12, 0.15
 def shrink(request: Request) -> SmallerModels:
     quiet = request.quiet
     with step("tracing and measuring the model", quiet):
-        original = split(request)
-        run = launch.Run.of(original)
+        original, scoring = split(request)
+        run = launch.Run.of(original, scoring)
         prepared, timer = trace(original, run.place.earlier)
-        chosen = plan.make(prepared, launch.workers(request), timer.export_seconds, continues=bool(run.place.earlier))
+    if scoring:
+        with step(f"scoring the original on {scoring.name}", quiet), _untimed(original):
+            scoring.check()
+    chosen = plan.make(
+        prepared, launch.team(request, original.device), timer.export_seconds, continues=bool(run.place.earlier)
+    )
     if request.formats:
         remarks.require_folder(prepared)
     remarks.warn_of_limits(prepared)
@@ -50,7 +59,7 @@ def shrink(request: Request) -> SmallerModels:
         with step("calibrating and repairing", quiet):
             students, calibrated = calibrate(prepared, chosen)
         with step("trying simple designs", quiet):
-            start, notes = designs.choose(prepared, chosen, students, timer)
+            start, notes = designs.choose(prepared, chosen, students, timer, scoring)
 
     # The workers need the device's memory. nas runs the trials, decides on all of valid, and distils.
     del original.module
@@ -60,23 +69,34 @@ def shrink(request: Request) -> SmallerModels:
     del students, launched  # the repair has the largest tensors
 
     with step("measuring the chosen models", quiet):
-        return delivery.models(prepared, timer, start.space, trials, trained, calibrated, notes)
+        return delivery.models(prepared, timer, scoring, start.space, trials, trained, calibrated, notes)
 
 
-def split(request: Request) -> Original:
-    """Returns the model with its rows, of which some validate. Finds the faults that show without a trace."""
-    request = dataclasses.replace(request, data=without_repeats(request.data))
+@contextlib.contextmanager
+def _untimed(original: Original) -> Iterator[None]:
+    """A larger test file must not give a worse model."""
+    began = monotonic()
+    yield
+    original.request = dataclasses.replace(original.request, began=original.request.began + monotonic() - began)
+
+
+def split(request: Request) -> tuple[Original, Scoring | None]:
+    """Returns the model with its rows, and the labelled ones. Finds the faults that show without a trace."""
     library = libraries.of(request.model)
-    original = Original(library.with_defaults(request) if library else request)
+    request = library.with_defaults(request) if library else request
+    data, task = without_repeats(request.data), task_of(request, request.head) if request.labelled else None
+    data = data | {"train": without_tested(data["train"], task)} if task else data
+    original = Original(dataclasses.replace(request, data=data))
     original.check()
-    return original
+    remarks.warn_of_few_rows(original)
+    return original, Scoring(original, task) if task else None
 
 
 def trace(original: Original, before: earlier.Earlier | None = None) -> tuple[Prepared, Timer]:
     """Finds what can shrink, and each further fault of the call."""
     request = original.request
     if before:
-        original.hold_out(before.held_out)
+        original.hold_out(before.held_out, before.settings.get("reported", 0))
     if request.amounts and request.measure != "latency":
         amounts.resolve(original, amounts.count(original))
     plan.require_time(original)
@@ -88,7 +108,7 @@ def trace(original: Original, before: earlier.Earlier | None = None) -> tuple[Pr
         prepared = dataclasses.replace(prepared, space=timer.with_times(prepared.space))
     elif timer.is_onnx:  # a model that it cannot run must fail now
         timer.seconds([])
-    designs.require_reachable(prepared, quality.LARGEST if request.at_least else min(original.request.bounds))
+    designs.require_reachable(prepared, quality.LARGEST if request.seeks_quality else min(original.request.bounds))
     return prepared, timer
 
 
@@ -107,7 +127,8 @@ def calibrate(prepared: Prepared, chosen: Plan) -> tuple[Students, int]:
     fitted = least_squares.repair_of(prepared.free.elastic, sums.moments, inner)
 
     others = [group for group in elastic.groups if group not in fitted.orders]
-    numbers = plan.Effort(_BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS * chosen.calibration.seconds).numbers()
+    seconds = _TIME_FOR_GRADIENTS * chosen.calibration.seconds * chosen.division.speed
+    numbers = plan.Effort(_BATCHES_WITH_GRADIENTS, seconds).numbers()
     batches = original.batches("train", numbers, original.checked_rows)
     orders = least_squares.orders_by_gradient(elastic, others, teacher.effect, batches, original.device)
     return Students(elastic, Repair(fitted.orders | orders, fitted.harms, fitted.fits), chosen.is_brief), sums.rows
@@ -125,6 +146,7 @@ def shards_of(prepared: Prepared, chosen: Plan, groups: list[str]) -> Shards:
         effort=chosen.division.of_a_shard(chosen.calibration),
         most_rows=original.most_rows,
         has_batches=original.has_batches,
+        may_round=not chosen.is_cheap,
     )
 
 
@@ -140,5 +162,14 @@ def job_of(prepared: Prepared, chosen: Plan, students: Students, start: Start, r
         "trainings": run.trainings,
     }
     return Job(
-        prepared.goal, data, prepared.example, prepared.share_name, prepared.description, call, chosen, students, start
+        prepared.goal,
+        data,
+        prepared.example,
+        prepared.share_name,
+        prepared.description,
+        call,
+        chosen,
+        students,
+        start,
+        data.reported,
     )

@@ -37,6 +37,19 @@ def require_apart(splits: Mapping[str, Split]) -> None:
             )
 
 
+def copies_in(split: Split) -> dict[Any, list[Any]]:
+    """Returns the later copies of each row that has any. Data that is slow to read has none."""
+    digests, numbers = _digests(split), split.numbers()
+    columns = _columns(_layers(split)[-1], split.is_loader)
+    if len(digests) != len(numbers):
+        return {}
+    is_table = columns is not None and all(_is_dense(own) and type(own).__name__ != "memmap" for own in columns)
+    found = collections.defaultdict(list)
+    for number, digest in zip(numbers if is_table else _in_time(numbers, is_in_memory=True), digests):
+        found[digest].append(number)
+    return {first: others for first, *others in map(sorted, found.values()) if others}
+
+
 def _shared_rows(own: Sequence[int], known: Sequence[int], may_repeat: bool) -> int:
     """Returns 0 if chance explains them."""
     if not (own and known):

@@ -10,7 +10,7 @@ from typing import Any
 
 from ..._job import table
 
-_CLOSENESS = "agreement", "similarity", "distance", "loss"
+_CLOSENESS = "agreement", "distance", "loss"
 _COSTS = "flops", "parameters", "latency", "latency_ms"
 
 
@@ -20,7 +20,7 @@ class SavedModel:
 
     Attributes:
         files: for the original and the smaller model in each format, its `model`, `format`, `file` and `bytes`, its
-            `numbers` on `valid`, and its `latency_ms` for each number of rows.
+            `numbers`, `intervals` and `changes`, and its `latency_ms` for each number of rows.
         lines: the Python code that loads the folder as `model`.
     """
 
@@ -29,20 +29,41 @@ class SavedModel:
     lines: list[str]
 
     def __repr__(self) -> str:
-        return "\n".join([*table.aligned(_cells(self.files)), "", "Load it:", *(f"  {line}" for line in self.lines)])
+        tables = (
+            line for cells in (_qualities(self.files), _costs(self.files)) for line in (*table.aligned(cells), "")
+        )
+        return "\n".join([*tables, "Load it:", *(f"  {line}" for line in self.lines)])
 
 
-def _cells(files: list[dict[str, Any]]) -> list[list[str]]:
+def _qualities(files: list[dict[str, Any]]) -> list[list[str]]:
+    """The intervals have 95 %. A change is in points, or for a perplexity in percent."""
     closeness = [name for name in _CLOSENESS if name in files[0]["numbers"]][:1]
-    usual = files[0]["latency_ms"]
-    rows = [["model", "format", *closeness, "size", *(f"ms for {n} row{'s' * (n != '1')}" for n in usual)]]
+    scores = [*files[-1]["changes"]]
+    change = ["change, %" if scores == ["test_perplexity"] else "change, points"] * bool(scores)
+    rows = [["model", "format", *closeness, *(name.removeprefix("test_") for name in scores[:1]), *change]]
+    rows[0] += (name.removeprefix("test_") for name in scores[1:])
     for file in files:
-        values = ("-" if (value := file["numbers"].get(name)) is None else f"{value:#.4g}" for name in closeness)
+        numbers, main = file["numbers"], file["changes"].get(scores[0], {}) if scores else {}
+        close = (_ranged(numbers.get(name), file["intervals"].get(name), ".3f") for name in closeness)
+        values = [_ranged(numbers.get(name), None, "#.4g") for name in scores]
+        changed = [_ranged(main.get("points"), main.get("interval"), "+.1f")] * bool(scores)
+        rows.append([file["model"], file["format"], *close, *values[:1], *changed, *values[1:]])
+    return rows
+
+
+def _ranged(value: float | None, ends: list[float] | None, form: str) -> str:
+    return "-" if value is None else f"{value:{form}}" + (f" ({ends[0]:{form}} to {ends[1]:{form}})" if ends else "")
+
+
+def _costs(files: list[dict[str, Any]]) -> list[list[str]]:
+    usual = files[0]["latency_ms"]
+    rows = [["model", "format", "size", *(f"ms for {n} row{'s' * (n != '1')}" for n in usual)]]
+    for file in files:
         times = (
             table.short(own) + f" ({usual[count] / own:.1f}x)" * (file is not files[0])
             for count, own in file["latency_ms"].items()
         )
-        rows.append([file["model"], file["format"], *values, _size(file["bytes"]), *times])
+        rows.append([file["model"], file["format"], _size(file["bytes"]), *times])
     return rows
 
 
@@ -57,7 +78,11 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
     head |= {"library_name": record["library"], "tags": ["pruning", "distillation"]}
     shown = [name for name in numbers if name in original["numbers"] and name.removesuffix("_share") not in _COSTS]
     qualities = [
-        [_code(name), *(f"{own[name]:#.4g}" for own in (original["numbers"], numbers))]
+        [
+            _code(name),
+            f"{original['numbers'][name]:#.4g}",
+            _ranged(numbers[name], record["intervals"].get(name), "#.4g"),
+        ]
         for name in shown
         if numbers[name] is not None and original["numbers"][name] is not None
     ]
@@ -75,6 +100,7 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
         "\n".join(["---", *(f"{key}: {json.dumps(value)}" for key, value in head.items() if value), "---"]),
         f"# A smaller {_code(original['name'])}",
         "actor-nas has removed channels or layers of the original, and distilled the original into the rest.",
+        *([f"**Warning.** {record['fault']}"] if record["fault"] else []),
         f"{terms} This model is derived from its weights, so read its terms before you share this one.",
         "## Use",
         "\n".join(
@@ -90,9 +116,11 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
         parts += [f"The ONNX files take {inputs}, and return {outputs}."]
     parts += [
         "## Measurements",
-        f"{record['method']} On other kinds of data, the model may be far worse than the original.",
+        f"{record['method']} The intervals have 95 %.",
+        "On other kinds of data, the model may be far worse than the original.",
         _table([["", "original", "smaller"], *qualities, *costs]),
-        _table(_cells(record["files"])),
+        _table(_qualities(record["files"])),
+        _table(_costs(record["files"])),
     ]
     return "\n\n".join(parts) + "\n"
 

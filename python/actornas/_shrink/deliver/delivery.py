@@ -15,7 +15,7 @@ import torch
 from ..._client.diagnostics import warn
 from ..._client.launcher import SearchError
 from ..._client.results import Trials
-from ..._client.wording import counted, relative
+from ..._client.wording import relative
 from ..._job import front, reference
 from ..._job.folder import GRAPH, OUTPUTS, write_latency
 from ..._job.outputs import agree, outputs
@@ -23,10 +23,11 @@ from ..._job.table import with_shares
 from ..._supernet.flop_counter import flops
 from ..._supernet.torch_tensors import to_device
 from .. import libraries
+from ..labelled.scoring import Scoring
 from ..modules import blueprints
 from ..modules.restoring import read_module, write_unused
+from ..report.assessor import Assessor
 from ..results import SmallerModel, SmallerModels
-from ..search import quality
 from ..search.latency import Timer
 from ..search.space import Space
 from ..split.data import widened
@@ -38,9 +39,28 @@ from .last_numbers import LastNumbers
 from .saving import Saver
 
 
+@dataclasses.dataclass(frozen=True)
+class _Loaded:
+    """The winner of one bound.
+
+    Attributes:
+        entrant: its entry of finals.json.
+        build: builds it as a module of the user's class, unless it is only a graph.
+        traced: the module as the trace runs it.
+    """
+
+    bound: float
+    entrant: dict[str, Any]
+    path: Path
+    build: Callable[[torch.device | str], torch.nn.Module] | None
+    module: torch.nn.Module
+    traced: torch.nn.Module
+
+
 def models(
     prepared: Prepared,
     timer: Timer,
+    scoring: Scoring | None,
     space: Space,
     trials: Trials,
     trained: tuple[Path, dict[str, Any]],
@@ -48,70 +68,66 @@ def models(
     notes: list[str],
 ) -> SmallerModels:
     """`calibrated_rows` is None if the models of an earlier run have trained on."""
-    notes = [*notes, *remarks.method(prepared, calibrated_rows or 0)]
-    original, program = prepared.original, prepared.space.elastic.program
-    best, finals = trained
+    request, program, (best, finals) = prepared.original.request, prepared.space.elastic.program, trained
+    layers = model_files.layers_in(best)
     read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
-    at_least = prepared.at_least
-    bounds = model_files.layers_in(best)["bounds"] if at_least or original.request.amounts else original.request.bounds
-    by_bound = {bound: front.winner(finals["entrants"], bounds, bound) for bound in bounds}
-    if at_least:
-        bounds = [quality.chosen([(bound, winner["numbers"]) for bound, winner in by_bound.items()], at_least)]
-        notes = [remarks.trained_sizes(by_bound, at_least), *notes]
-    winners = [by_bound[bound] for bound in bounds]
-    paths = [front.folder(best, winner["folder"]) / GRAPH for winner in winners]
-    last, built, measured = LastNumbers(prepared), [], []
-    for bound, winner, path in zip(bounds, winners, paths):
-        build, loaded = _module(prepared, path.parent) or (None, read(path, device=original.device))
-        measured.append(last.of(bound, loaded, not build, winner["numbers"]))
-        built.append((build, original.as_traced(loaded, original.device) if build else loaded))
-    costs = _costs(prepared, timer, [module for _, module in built], [path.parent for path in paths])
-    found, concerned = [], dict[str, list[str]]()
-    usual = with_shares({**last.of_original(), **costs[0]}, costs[0])
-    saver = Saver(prepared, timer, usual, functools.partial(_traced, prepared))
-    for bound, winner, path, own, cost, (build, _) in zip(bounds, winners, paths, measured, costs[1:], built):
-        numbers = with_shares({**own, **cost}, costs[0])
-        found.append(model := SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
-        model._save = saver.save
-        if build:
-            model._build = build
-        write_latency(path.parent, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
-        for doubt in [
-            *remarks.ruin(prepared, numbers, usual, calibrated_rows or 0),
-            *remarks.doubts(prepared, model, winner["leader"]),
-        ]:
-            concerned.setdefault(doubt, []).append(f"{bound:g}")
-        model.repaired = _repaired(space, trials, bound, path.parent)
-        notes += remarks.gain(prepared, model)
-        notes += remarks.changes(
-            model,
-            model_files.layers_in(path.parent).get("layers"),
-            finals.get("kept", {}).get(winner["folder"]),
-            finals["minibatches"],
-            is_continued=calibrated_rows is None,
+    bounds = layers["bounds"] if request.seeks_quality or request.amounts else request.bounds
+    winners = {bound: front.winner(finals["entrants"], bounds, bound) for bound in bounds}
+    folders = {bound: front.folder(best, winner["folder"]) for bound, winner in winners.items()}
+    assessor = Assessor(prepared, scoring, layers)
+    choice = assessor.choice(winners, lambda bound: _traced(prepared, folders[bound]))
+    if choice:
+        bounds = [choice.bound]
+        choice.write(best)
+    loaded = [_load(prepared, bound, winners[bound], folders[bound] / GRAPH, read) for bound in bounds]
+    costs = _costs(prepared, timer, [one.traced for one in loaded], [one.path.parent for one in loaded])
+
+    last, found, first, concerned = LastNumbers(prepared, assessor.examiner), [], [], dict[str, list[str]]()
+    assessed = [assessor.of(one.traced, last.as_measured(one.module, not one.build)) for one in loaded]
+    usual = with_shares({**assessed[0].of_original(), **last.of_original(), **costs[0]}, costs[0])
+    saver = Saver(prepared, timer, assessor, usual, functools.partial(_traced, prepared))
+    notes = [assessor.rows(assessed[0]), *notes, *remarks.method(prepared, calibrated_rows or 0)]
+    for one, own, cost in zip(loaded, assessed, costs[1:]):
+        measured, folder = last.of(one.bound, one.module, not one.build, one.entrant["numbers"], own), one.path.parent
+        numbers = with_shares({**measured, **cost}, costs[0])
+        found.append(model := SmallerModel(one.bound, one.path, one.entrant.get("name") or "searched", numbers, read))
+        model._save, model.intervals, model.changes = functools.partial(saver.save, own), own.intervals, own.changes
+        if one.build:
+            model._build = one.build
+        model.repaired = _repaired(space, trials, one.bound, folder)
+        model.fault = assessor.fault(own, model, one.entrant["numbers"], choice, calibrated_rows or 0)
+        write_latency(folder, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
+        first += assessor.write(
+            folder, own, one.bound, measured, {name: usual[name] for name in measured.keys() & usual.keys()}
         )
-    notes += (
-        f"Within {bound:g}, {entrant['name']} was dropped after {counted(entrant['minibatches'], 'minibatch')}: "
-        f"loss {entrant['numbers']['loss']:#.4g} against {entrant['leader']:#.4g}."
-        for bound, winner in zip(bounds, winners)
-        for entrant in finals["entrants"]
-        if entrant.get("name")
-        and entrant["bracket"] == winner["bracket"]
-        and entrant["minibatches"]
-        and not entrant["folder"]
-    )
+        for doubt in [*assessor.doubts(own, model), *remarks.doubts(prepared, model, one.entrant["leader"])]:
+            concerned.setdefault(doubt, []).append(f"{one.bound:g}")
+        kept, sizes = finals.get("kept", {}).get(one.entrant["folder"]), model_files.layers_in(folder).get("layers")
+        notes += remarks.gain(prepared, model)
+        notes += remarks.changes(model, sizes, kept, finals["minibatches"], is_continued=calibrated_rows is None)
+    notes += (note for one in loaded for note in remarks.dropped(one.bound, one.entrant, finals["entrants"]))
+
+    notes = [*first, *([choice.note] if choice else []), *notes]
     result = SmallerModels(found, usual, prepared.whole_layers(), trials.folder, notes)
     warnings = last.warnings + [
         f"{'Each model for the bounds' if own[1:] else 'The model for the bound'} {', '.join(own)} {text}"
         for text, own in concerned.items()
     ]
-    if at_least and quality.shortfall(found[0].numbers, at_least):
-        warnings.insert(0, remarks.missed(found[0], usual, at_least))
+    if not (request.formats or all(model.fault for model in found)):  # or else an error names the faults
+        warnings[:0] = [model.fault for model in found if model.fault]
     for text in warnings:
         warn(text)
     result._warnings, result._cluster = [*warnings, *trials.doubts], trials._cluster
     result._has_loss = prepared.goal.has_loss
     return result
+
+
+def _load(prepared: Prepared, bound: float, entrant: dict[str, Any], path: Path, read: Callable[..., Any]) -> _Loaded:
+    original = prepared.original
+    build, module = _module(prepared, path.parent) or (None, read(path, device=original.device))
+    return _Loaded(
+        bound, entrant, path, build, module, original.as_traced(module, original.device) if build else module
+    )
 
 
 def _costs(prepared: Prepared, timer: Timer, modules: list[Model], folders: list[Path]) -> list[dict[str, float]]:

@@ -1,4 +1,4 @@
-"""Measures the models of shrink() as load() returns them."""
+"""Measures the user's `loss` and `evaluate` on the models of shrink(), as load() returns them."""
 
 from __future__ import annotations
 
@@ -6,86 +6,62 @@ import dataclasses
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from ..._job.calls import Call
 from ..._job.copies import copy_of, unwrapped
 from ..._job.measuring import Measurement
 from ..._job.scoring import Scorer
-from ..._supernet.split import Batch
 from ..distil.distance import DISTANCE
-from ..distil.distillation import Teacher
-from ..distil.judging import Judge
-from ..split.data import widened
-from ..trace.mappings import plain_call
+from ..report.assessment import Assessment
+from ..report.examination import Examiner
 from ..trace.preparation import Prepared
-from ..user_types import Result
 
 if TYPE_CHECKING:
     import torch
 
 
 class LastNumbers:
-    """Measures the distance again only if that is cheap, or if the weights have 16 bits.
+    """The rows that report take the place of `valid`."""
 
-    Otherwise it would take another pass of the original, although the module is known to compute what its trace does.
-    """
-
-    def __init__(self, prepared: Prepared) -> None:
+    def __init__(self, prepared: Prepared, examiner: Examiner) -> None:
         self.warnings: list[str] = []
-        self._prepared, self._original = prepared, prepared.original
+        self._prepared, self._original, self._examiner = prepared, prepared.original, examiner
 
     def of_original(self) -> dict[str, float]:
-        """The preparation has measured it with 32 bits."""
+        """The preparation has measured it on `valid`, with 32 bits."""
         original, seen = self._original, self._prepared.quality
-        is_due = original.types and not original.training
-        return self._measured("original", copy_of(unwrapped(original.request.model)), seen, True) if is_due else seen
+        if original.types and not original.training:
+            return self._measured("original", copy_of(unwrapped(original.request.model)), seen, True)
+        return self._measured("original", original.usual(), seen, False) if self._examiner.data.reported else seen
 
-    def of(self, bound: float, module: torch.nn.Module, is_graph: bool, seen: Mapping[str, float]) -> dict[str, float]:
-        original = self._original
-        if original.training and not is_graph:
-            module = original.as_traced(module, original.device)
-        compares = original.is_cheap or bool(original.types)
-        return self._measured(f"model within {bound:g}", module, seen, not (is_graph or original.training), compares)
+    def as_measured(self, module: torch.nn.Module, is_graph: bool) -> torch.nn.Module | None:
+        """Returns a module that is measured with its own types, unless it must run as its trace does."""
+        return None if is_graph or self._original.training else module
+
+    def of(
+        self, bound: float, module: torch.nn.Module, is_graph: bool, seen: Mapping[str, float], own: Assessment
+    ) -> dict[str, float]:
+        original, has_own_types = self._original, self.as_measured(module, is_graph) is not None
+        module = module if has_own_types or is_graph else original.as_traced(module, original.device)
+        numbers = {**seen, **own.numbers}
+        if not original.has_loss:
+            numbers |= {f"{part}loss": numbers[name] for part in ("", "test_") if (name := part + DISTANCE) in numbers}
+        return self._measured(f"model within {bound:g}", module, numbers, has_own_types)
 
     def _measured(
-        self,
-        title: str,
-        module: torch.nn.Module,
-        seen: Mapping[str, float],
-        has_own_types: bool,
-        compares: bool = False,
+        self, title: str, module: torch.nn.Module, seen: Mapping[str, float], has_own_types: bool
     ) -> dict[str, float]:
-        original, task, prepared = self._original, self._original.task, self._prepared
-        if not (compares or original.has_loss or task.evaluate):
+        original, task, examiner = self._original, self._original.task, self._examiner
+        if not (original.has_loss or task.evaluate):
             return dict(seen)
-        data = dataclasses.replace(original.data, widens=original.data.widens and not has_own_types)
-        losses = set() if original.has_loss else {"loss", "test_loss"}
-
-        def scorer() -> Scorer:
-            if compares:
-                return _ModuleJudge(Teacher(prepared.space.elastic.program, prepared.goal, original.device))
-            return Scorer(task if original.has_loss else dataclasses.replace(task, loss=lambda model, batch: 0.0))
-
-        measurement = Measurement(scorer, data.splits(), data.batch_size, original.seed, original.device)
-        wanted = {name: value for name, value in seen.items() if compares or name not in losses}
-        # A tiny distance changes by a large share, which harms nobody.
-        found = measurement.corrected(title, lambda: module, wanted, {DISTANCE, f"test_{DISTANCE}", *losses})
+        names = {"valid": examiner.main} | ({"test": "test"} if "test" in original.splits else {})
+        splits = {part: examiner.split(name, has_own_types) for part, name in names.items()}
+        task = task if original.has_loss else dataclasses.replace(task, loss=lambda model, batch: 0.0)
+        measurement = Measurement(
+            lambda: Scorer(task), splits, examiner.data.batch_size, original.seed, original.device
+        )
+        wanted = {name: own for name, own in seen.items() if original.has_loss or name not in ("loss", "test_loss")}
+        # Other rows give other numbers, and `evaluate` may replace one of the comparison.
+        silent = {name for name in wanted if examiner.data.reported and not name.startswith("test_")}
+        silent |= {part + name for name in self._prepared.goal.comparison.ideal() for part in ("", "test_")}
+        found = measurement.corrected(title, lambda: module, wanted, silent)
         self.warnings += [text for text in measurement.warnings if text not in self.warnings]
         return {**seen, **found}
-
-
-class _ModuleJudge(Judge):
-    """Compares a module, and not its trace."""
-
-    def _loss(self, student: torch.nn.Module, batch: Batch) -> torch.Tensor | float:
-        teacher, goal, calls, results = self._teacher, self._teacher.goal, list[Call](), list[Result]()
-        with (
-            student.register_forward_pre_hook(lambda _, *both: calls.append(plain_call(*both)), with_kwargs=True),
-            student.register_forward_hook(lambda _, args, result: results.append(result)),
-        ):
-            loss = goal.task.loss(student, batch)
-        if self._batches is not None and goal.comparison.outputs:
-            read, masks = goal.comparison.read, goal.padding.masks(calls[0], batch)
-            own = widened(read(student, batch) if read else results[0])
-            usual = teacher.outputs(teacher.leaves(calls[0], masks), widened(batch))
-            self._batches.append(goal.comparison.numbers(own, usual, masks))
-        return loss if goal.has_loss else 0.0

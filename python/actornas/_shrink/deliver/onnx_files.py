@@ -21,7 +21,7 @@ from ..trace.mappings import plain_call
 from ..trace.network import Network
 from ..trace.padding import named
 from ..trace.preparation import Prepared
-from ..trace.tracing import Ref, needed
+from ..trace.tracing import Program, Ref, needed
 from ..user_types import Leaf
 from . import export
 
@@ -119,6 +119,30 @@ class Session:
     def __call__(self, *args: Any, **kwargs: Any) -> dict[int, torch.Tensor]:
         results = self._session.run(None, self._form.fed(self.inputs, plain_call(args, kwargs)))
         return dict(zip(self._form.outputs, map(torch.from_numpy, results)))
+
+
+class Served(torch.nn.Module):
+    """A session that returns what the model does. A leaf that the file lacks, such as a loss, is 0."""
+
+    def __init__(self, session: Session, program: Program) -> None:
+        super().__init__()
+        self.session, self._program = session, program
+        for name, value in program.attributes.items():
+            if not hasattr(self, name):
+                setattr(self, name, value)
+
+    def forward(self, *args: Any, **kwargs: Any) -> Any:
+        program, tensors = self._program, plain_call(args, kwargs).tensors()
+        given, results = dict(zip(program.inputs, tensors)), self.session(*args, **kwargs)
+        leaves = [
+            results[place].to(tensors[0].device)
+            if place in results
+            else given.get(output.name, torch.zeros(()))
+            if isinstance(output, Ref)
+            else output
+            for place, output in enumerate(program.outputs)
+        ]
+        return pytree.tree_unflatten(leaves, program.output_form)
 
 
 def _size(file: Path) -> int:

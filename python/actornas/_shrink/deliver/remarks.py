@@ -12,17 +12,17 @@ from ..._client.launcher import ConfigurationError, SearchError
 from ..._client.wording import counted, relative
 from ..._job.folder import GRAPH
 from ..._job.reloading import is_pretrained
-from ..distil.distance import AGREEMENT, DISTANCE, LOGITS, SIMILARITY
+from ..distil.distance import AGREEMENT, DISTANCE
 from ..libraries import configs
 from ..modules import blueprints
+from ..report.examination import Findings
 from ..request import ONNX_RUNTIME
 from ..results import SmallerModel
 from ..search import quality
 from ..search.designs import UNIFORM
+from ..trace.original import Original
 from ..trace.preparation import Prepared
 
-# A model is ruined if its agreement is nearer to chance than to the original's, or if its vectors are less similar.
-_LEAST_AGREEMENT, _LEAST_SIMILARITY = 0.5, 0.7
 _FEW_MINIBATCHES = 100
 
 
@@ -69,6 +69,16 @@ def warn_of_limits(prepared: Prepared) -> None:
         warn(f"{prepared.fault_in_use}.")
 
 
+def warn_of_few_rows(original: Original) -> None:
+    rows, needed = original.splits["valid"].size, original.rows_for_goal()
+    if rows < needed and not original.has_batches:
+        warn(
+            f"Only {counted(rows, 'row')} can choose the model, which is too few to see an agreement of "
+            f"{original.request.at_least[AGREEMENT]:g}. That needs {needed:,}"
+            + (f", and so about {10 * needed:,} different rows in train." if original.data.held_out else " in valid.")
+        )
+
+
 def warn_of_graph(prepared: Prepared, reason: str) -> None:
     model = prepared.original.pristine
     warn(
@@ -79,18 +89,20 @@ def warn_of_graph(prepared: Prepared, reason: str) -> None:
     )
 
 
+def measured_rows(prepared: Prepared, found: Findings, are_fresh: bool, size: int) -> str:
+    """Says on which rows the numbers are measured."""
+    rows = counted(size, "batch" if prepared.original.has_batches else "row")
+    lengths = f" of {min(found.lengths):,} to {counted(max(found.lengths), 'token')}" if found.lengths else ""
+    role = "have neither trained nor chosen the model" if are_fresh else "have also chosen the model"
+    return f"The numbers are those of {rows}{lengths}, which {role}."
+
+
 def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     """Says what was read and measured."""
     original = prepared.original
     if prepared.goal.comparison.outputs:
-        rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
-        held = f", on {rows} held out of train" * bool(original.data.held_out)
         repair = f" The repair has read {calibrated_rows:,} rows." if calibrated_rows else ""
-        yield f"The distance compares {prepared.goal.comparison.text()}{held}.{repair}"
-    if original.request.distill == "auto" and any(
-        output.kind == LOGITS and output.channels == 1 for output in prepared.goal.comparison.outputs
-    ):
-        yield 'The agreement counts only the sign of a single output. For a regression, pass distill="values".'
+        yield f"The distance compares {prepared.goal.comparison.text()}.{repair}"
     where = "in ONNX Runtime on cpu" if original.request.latency_runtime == ONNX_RUNTIME else f"on {original.device}"
     bits = ", in 32 bits" * bool(original.types)
     yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} {where}{bits}."
@@ -105,23 +117,23 @@ def gain(prepared: Prepared, model: SmallerModel) -> Iterator[str]:
         )
 
 
-def _listed(numbers: Mapping[str, float | None], names: Iterable[str]) -> str:
+def listed(numbers: Mapping[str, float | None], names: Iterable[str]) -> str:
     return " and ".join(f"{name} {math.nan if numbers.get(name) is None else numbers[name]:.4g}" for name in names)
 
 
 def trained_sizes(winners: Mapping[float, Mapping[str, Any]], at_least: Mapping[str, float]) -> str:
     sizes = "; ".join(
-        f"{bound:g} of the FLOPs has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items()
+        f"{bound:g} of the FLOPs has {listed(winner['numbers'], at_least)}" for bound, winner in winners.items()
     )
     is_least = not quality.shortfall(winners[min(winners)]["numbers"], at_least)
     return f"Of the trained sizes, {sizes}." + " To try a smaller one, pass flops." * is_least
 
 
-def missed(model: SmallerModel, usual: Mapping[str, float], at_least: Mapping[str, float]) -> str:
-    closest = f"No model has {_listed(at_least, at_least)}. The closest one has {_listed(model.numbers, at_least)}."
+def missed(numbers: Mapping[str, float], usual: Mapping[str, float], at_least: Mapping[str, float]) -> str:
+    closest = f"No model has {listed(at_least, at_least)}. The closest one has {listed(numbers, at_least)}."
     if quality.shortfall(usual, at_least):
-        return f"{closest} The original has only {_listed(usual, at_least)}."
-    return f"{closest} Ask for less, or give the call more time or more rows."
+        return f"{closest} The original has only {listed(usual, at_least)}."
+    return f"{closest} Ask for less, or give the call more rows."
 
 
 def changes(
@@ -145,23 +157,21 @@ def changes(
         yield f"It has the best validated weights, those of minibatch {kept:,} of {minibatches:,}."
 
 
-def ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float], calibrated_rows: int) -> Iterator[str]:
-    """A model whose own loss is as good as the original's may differ from it."""
-    if prepared.goal.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
-        return
-    chance = 1 / max([2, *(output.channels for output in prepared.goal.comparison.outputs if output.kind == LOGITS)])
-    if (numbers.get(AGREEMENT, 1) - chance) / (1 - chance) < _LEAST_AGREEMENT:
-        lost = f"it agrees with the original in only {numbers[AGREEMENT]:.0%} of its answers"
-    elif numbers.get(SIMILARITY, 1) < _LEAST_SIMILARITY:
-        lost = f"its vectors have a similarity of only {numbers[SIMILARITY]:.2f} with the original's"
-    elif not (prepared.goal.has_loss or {AGREEMENT, SIMILARITY} & numbers.keys()) and numbers.get(DISTANCE, 0) > 0.5:
-        lost = f"its squared error is {numbers[DISTANCE]:.0%} of the variance of the original's values"
-    else:
-        return
+def dropped(bound: float, winner: Mapping[str, Any], entrants: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+    for one in entrants:
+        if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]:
+            yield (
+                f"Within {bound:g}, {one['name']} was dropped after {counted(one['minibatches'], 'minibatch')}: "
+                f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."
+            )
+
+
+def remedies(prepared: Prepared, calibrated_rows: int) -> str:
+    """Returns those for a ruined model."""
     lacks_rows = calibrated_rows >= 0.9 * prepared.original.splits["train"].size
-    remedies = ["a looser bound", "more time" if prepared.original.request.seconds else "more minibatches"]
-    remedies += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * prepared.has_equal_layers
-    yield f"is probably ruined: {lost}. Try {', '.join(remedies[:-1])} or {remedies[-1]}."
+    found = ["a looser bound", "more time" if prepared.original.request.seconds else "more minibatches"]
+    found += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * prepared.has_equal_layers
+    return f"Try {', '.join(found[:-1])} or {found[-1]}."
 
 
 def doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) -> Iterator[str]:

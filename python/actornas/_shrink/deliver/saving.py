@@ -14,24 +14,24 @@ from typing import Any
 
 import torch
 
+from ..._client.diagnostics import warn
 from ..._client.launcher import SearchError
 from ..._client.wording import counted
 from ..._job import reloading
 from ..._job.copies import own_generators
 from ..._job.folder import GRAPH
 from ..._job.outputs import agree, outputs
-from ..._supernet.torch_tensors import to_device
 from .. import libraries, packages
-from ..distil.distance import mean_of
-from ..distil.distillation import Teacher
 from ..libraries.source import Source
+from ..report.assessment import Assessment
+from ..report.assessor import Assessor
 from ..results import SmallerModel
 from ..search.latency import Timer
 from ..trace.network import Network
 from ..trace.preparation import Prepared
 from . import card, destination
 from .card import SavedModel
-from .onnx_files import Session
+from .onnx_files import Served, Session
 
 _ONNX, _ONNX_8 = "onnx/model.onnx", "onnx/model_int8.onnx"
 _BATCHES_OF_RANGES = 4
@@ -48,25 +48,33 @@ class _File:
     bytes: int
     run: Any
     numbers: dict[str, Any]
+    assessment: Assessment | None = None
 
 
 class Saver:
     """Saves the models of one call."""
 
     def __init__(
-        self, prepared: Prepared, timer: Timer, usual: dict[str, float], traced: Callable[[Path], Network]
+        self,
+        prepared: Prepared,
+        timer: Timer,
+        assessor: Assessor,
+        usual: dict[str, float],
+        traced: Callable[[Path], Network],
     ) -> None:
         """`traced` returns the network in a model's folder of the run."""
         self._prepared, self._original, self._usual, self._traced = prepared, prepared.original, usual, traced
-        self._timer = timer
+        self._timer, self._assessor = timer, assessor
         self._library = libraries.of(self._original.given)
 
-    def save(self, model: SmallerModel, folder: Path, processor: Any, onnx: bool, overwrite: bool) -> SavedModel:
+    def save(
+        self, own: Assessment, model: SmallerModel, folder: Path, processor: Any, onnx: bool, overwrite: bool
+    ) -> SavedModel:
         destination.require_free(folder, overwrite)
         packages.require("ONNX", *packages.ONNX * onnx)
         try:
             with own_generators(), torch.no_grad(), destination.replacing(folder) as staged:
-                files, lines = self._fill(staged, model, processor, onnx)
+                files, lines = self._fill(staged, model, own, processor or self._original.request.processor, onnx)
         except SearchError:
             raise
         except Exception as error:  # the libraries have their own types for a full disk
@@ -76,13 +84,14 @@ class Saver:
         return SavedModel(folder, files, lines(str(folder)))
 
     def _fill(
-        self, staged: Path, model: SmallerModel, processor: Any, onnx: bool
+        self, staged: Path, model: SmallerModel, own: Assessment, processor: Any, onnx: bool
     ) -> tuple[list[dict[str, Any]], Callable[[str], list[str]]]:
         """Writes all files. Returns their measurements, and the lines that load them at any path."""
         loading, smaller = self._write(model, staged, processor)
         size = sum(parameter.nbytes for parameter in self._original.request.model.parameters())
-        files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual), smaller]
-        record = self._record(model, staged)
+        files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual)]
+        files.append(dataclasses.replace(smaller, assessment=own))
+        record = self._record(model, own, staged)
         if onnx:
             try:
                 files += self._write_onnx(model, staged)
@@ -95,7 +104,7 @@ class Saver:
             files.sort(key=lambda file: file.model)
 
         def lines(at: str) -> list[str]:
-            session = f"session = onnxruntime.InferenceSession({_quoted(f'{at}/{_ONNX_8}')})"
+            session = f"session = onnxruntime.InferenceSession({_quoted(f'{at}/{files[-1].file}')})"
             return [*loading(at), "import onnxruntime", session] if onnx else loading(at)
 
         contents = {*destination.files_in(staged), "README.md", destination.RECORD}
@@ -136,7 +145,7 @@ class Saver:
         graph = model._load(staged / GRAPH, device=self._original.device)
         return lines, _File(_SMALLER, "PyTorch", GRAPH, model.path.stat().st_size, graph, model.numbers)
 
-    def _record(self, model: SmallerModel, staged: Path) -> dict[str, Any]:
+    def _record(self, model: SmallerModel, own: Assessment, staged: Path) -> dict[str, Any]:
         """Returns what shrink.json says in any case. Copies the files of the original's licence."""
         original, goal = self._original, self._prepared.goal
         name = original.request.origin or (self._library and self._library.origin(original.given))
@@ -146,7 +155,9 @@ class Saver:
         is_published = bool(source and not source.is_folder)
         title = name if is_published else os.path.basename(os.path.abspath(name or type(original.given).__name__))
         licence = source.licence() if source else {}
-        rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
+        scored = (
+            f" The scores are those of {counted(len(own.compared.examples), 'labelled row')}." if own.compared else ""
+        )
         compared = f" The distance compares {goal.comparison.text()}." * bool(goal.comparison.outputs)
         threads = f"cpu with {counted(torch.get_num_threads(), 'thread')}"
         where = threads if original.device.type == "cpu" else f"{original.device}, and for ONNX on {threads}"
@@ -160,9 +171,10 @@ class Saver:
             "library": self._library.name if self._library and not (staged / GRAPH).exists() else None,
             "bound": model.bound,
             "numbers": self._shown(model.numbers),
-            "method": (
-                f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}."
-            ),
+            "intervals": model.intervals,
+            "changes": model.changes,
+            "fault": model.fault,
+            "method": f"{self._assessor.rows(own)}{scored}{compared} Times are on {where}.",
         }
 
     def _shown(self, numbers: dict[str, Any]) -> dict[str, float | None]:
@@ -188,30 +200,19 @@ class Saver:
             sessions = [
                 Session(form, file) for file in (Path(scratch, "coarse.onnx"), staged / _ONNX, staged / _ONNX_8)
             ]
-        kinds = (_ORIGINAL, "ONNX, 8 bits", None), (_SMALLER, "ONNX", _ONNX), (_SMALLER, "ONNX, 8 bits", _ONNX_8)
+        program = self._prepared.space.elastic.program
+        served = [Served(session, program) for session in sessions]
+        kinds = [(_ORIGINAL, "ONNX, 8 bits", None), (_SMALLER, "ONNX", _ONNX), (_SMALLER, "ONNX, 8 bits", _ONNX_8)]
+        if lack := self._assessor.lack_of_coarse(served[1], served[2], has_goal=not model.fault):
+            warn(f"{_ONNX_8} is not written, because {lack}.")
+            for file in (staged / _ONNX).parent.glob(f"{Path(_ONNX_8).name}*"):
+                file.unlink()
+            kinds.pop()
+        assessed = (self._assessor.of(one, with_test=False) for one in served)
         return [
-            _File(*kind, session.bytes, session, own)
-            for kind, session, own in zip(kinds, sessions, self._numbers(sessions))
+            _File(*kind, session.bytes, session, own.numbers, own)
+            for kind, session, own in zip(kinds, sessions, assessed)
         ]
-
-    def _numbers(self, sessions: list[Session]) -> list[dict[str, Any]]:
-        """Compares the outputs of each file with the original's, on all of valid."""
-        original, goal = self._original, self._prepared.goal
-        teacher, split = (
-            Teacher(self._prepared.space.elastic.program, goal, original.device),
-            original.splits["valid"],
-        )
-        found: list[list[dict[str, tuple[float, int]]]] = [[] for _ in sessions]
-        for rows, _ in split.counted(split.jobs(original.seed, original.data.batch_size)):
-            call = original.call(batch := to_device(rows, original.device))
-            leaves = teacher.leaves(call, masks := goal.padding.masks(call, batch))
-            for session, own in zip(sessions, found):
-                results = to_device(call.repeat(session), original.device)
-                mixed = [results.get(place, leaf) for place, leaf in enumerate(leaves)]
-                own.append(
-                    goal.comparison.numbers(teacher.outputs(mixed, batch), teacher.outputs(leaves, batch), masks)
-                )
-        return [*map(mean_of, found)]
 
     def _timed(self, files: list[_File]) -> list[dict[str, Any]]:
         prepared, original, runs = self._prepared, self._original, [file.run for file in files]
@@ -226,6 +227,7 @@ class Saver:
                     name: value for name, value in self._shown(file.numbers).items() if not name.startswith("latency")
                 }
             }
+            | {name: getattr(file.assessment, name, {}) for name in ("intervals", "changes")}
             | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}
             for place, file in enumerate(files)
         ]

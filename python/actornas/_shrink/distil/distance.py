@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import dataclasses
-import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 import torch
@@ -14,7 +13,7 @@ from ..._supernet.split import Batch
 from ..trace.padding import Masks, named
 from ..user_types import Model, Result
 
-LOGITS, VALUES, DIRECTIONS = "logits", "values", "directions"
+KINDS = LOGITS, TOKENS, LABELS, VALUES, DIRECTIONS = "logits", "tokens", "labels", "values", "directions"
 AUTO = "auto"
 DISTANCE, AGREEMENT, SIMILARITY = "distance", "agreement", "similarity"
 _TEMPERATURE = 2.0
@@ -45,37 +44,65 @@ class Output:
         name = self.name or ""
         return f"output {name}" if name[:1].isdecimal() else name or "the output"
 
+    @property
+    def has_classes(self) -> bool:
+        return self.kind in (LOGITS, TOKENS)
+
+    @property
+    def has_words(self) -> bool:
+        """Whether it has so many classes that most occur once or never."""
+        return self.kind == TOKENS or (self.kind == LOGITS and self.channels > _SOFTENED_CLASSES)
+
+    @property
+    def has_vectors(self) -> bool:
+        return not self.has_classes and self.channels > 1
+
     def rows(self, tensors: Mapping[str, torch.Tensor], masks: Masks) -> torch.Tensor:
         """Returns the output as [positions, channels], without the padding."""
-        tensor = next(iter(tensors.values())) if self.name is None else tensors[self.name]
+        tensor = self._tensor(tensors)
         tensor = tensor.to(torch.promote_types(tensor.dtype, torch.float32))
-        mask = masks.of_output(self.name or "") if self.has_tokens else None
-        if mask is not None and tensor.shape[:2] == mask.shape:
-            if tensor.dim() == 2 and self.kind != VALUES:  # the tokens are the classes
-                return tensor.masked_fill(~mask, -1e4 if self.kind == LOGITS else 0)
+        if (mask := self._mask(tensor, masks)) is not None:
+            if self._has_tokens_as_classes(tensor):
+                return tensor.masked_fill(~mask, -1e4 if self.has_classes else 0)
             tensor = tensor[mask]
-        return (
-            tensor[:, None] if tensor.dim() == 1 else tensor.movedim(1 if tensor.dim() > 3 else -1, -1).flatten(0, -2)
-        )
+        if tensor.dim() == 1 or (tensor.dim() == 2 and mask is None and self.has_tokens and self.kind == VALUES):
+            return tensor.reshape(-1, 1)
+        return tensor.movedim(1 if tensor.dim() > 3 else -1, -1).flatten(0, -2)
 
-    def distance(self, own: torch.Tensor, original: torch.Tensor) -> torch.Tensor:
-        if self.kind == VALUES:
-            return F.mse_loss(own, original) / self.scale
+    def row_numbers(self, tensors: Mapping[str, torch.Tensor], masks: Masks, positions: int, rows: int) -> torch.Tensor:
+        """Returns the row of the batch for each of those positions."""
+        mask = self._mask(tensor := self._tensor(tensors), masks)
+        if mask is not None and len(mask) == rows and not self._has_tokens_as_classes(tensor):
+            return mask.nonzero()[:, 0].cpu().repeat_interleave(positions // max(1, int(mask.sum())))
+        return torch.arange(positions) * rows // positions
+
+    def _tensor(self, tensors: Mapping[str, torch.Tensor]) -> torch.Tensor:
+        return next(iter(tensors.values())) if self.name is None else tensors[self.name]
+
+    def _mask(self, tensor: torch.Tensor, masks: Masks) -> torch.Tensor | None:
+        mask = masks.of_output(self.name or "") if self.has_tokens else None
+        return mask if mask is not None and tensor.shape[:2] == mask.shape else None
+
+    def _has_tokens_as_classes(self, tensor: torch.Tensor) -> bool:
+        return tensor.dim() == 2 and self.kind not in (VALUES, LABELS)
+
+    def distances(self, own: torch.Tensor, original: torch.Tensor) -> torch.Tensor:
+        """Returns that of each position."""
         if self.kind == DIRECTIONS:
-            return 1 - F.cosine_similarity(own, original).mean()
+            return 1 - F.cosine_similarity(own, original)
+        if not self.has_classes:
+            return F.mse_loss(own, original, reduction="none").mean(1) / self.scale
         temperature = _temperature(own)
-        own, original = _two_classes(own), _two_classes(original)
+        own, original = two_classes(own), two_classes(original)
         if not original.sum().isfinite():  # a class may be ruled out by a logit of minus infinity
             own, original = own.clamp(min=-1e9), original.clamp(min=-1e9)
         logs = (original / temperature).log_softmax(1)
-        chances = logs.exp()
-        crossed = torch.dot(chances.flatten(), (logs - (own / temperature).log_softmax(1)).flatten())
-        return temperature**2 * crossed / len(own)
+        return temperature**2 * (logs.exp() * (logs - (own / temperature).log_softmax(1))).sum(1)
 
     def probe(self, rows: torch.Tensor) -> torch.Tensor:
         """Projects the original's rows on a random direction, in which the distance would notice a change."""
         signs = torch.randn_like(rows).sign()
-        if self.kind != LOGITS:
+        if not self.has_classes:
             return ((F.normalize(rows) if self.kind == DIRECTIONS else rows / self.scale**0.5) * signs).sum()
         if rows.shape[1] == 1:
             return (rows * signs).sum()
@@ -83,17 +110,12 @@ class Output:
         direction = chances.sqrt() * signs
         return (rows.clamp(min=-1e9) * F.normalize(direction - chances * direction.sum(1, keepdim=True))).sum()
 
-    def likeness(self, own: torch.Tensor, original: torch.Tensor) -> dict[str, torch.Tensor]:
-        if self.kind == LOGITS:
-            return {AGREEMENT: (_two_classes(own).argmax(1) == _two_classes(original).argmax(1)).float().mean()}
-        return {SIMILARITY: F.cosine_similarity(own, original).mean()} if own.shape[1] > 1 else {}
-
 
 def _temperature(logits: torch.Tensor) -> float:
     return _TEMPERATURE if logits.shape[1] <= _SOFTENED_CLASSES else 1.0
 
 
-def _two_classes(logits: torch.Tensor) -> torch.Tensor:
+def two_classes(logits: torch.Tensor) -> torch.Tensor:
     return F.pad(logits, (1, 0)) if logits.shape[1] == 1 else logits
 
 
@@ -111,7 +133,7 @@ class Comparison:
     @property
     def has_vectors(self) -> bool:
         """Whether all outputs are vectors. They give steadier errors and gradients than logits and single scores."""
-        return all(output.kind != LOGITS and output.channels > 1 for output in self.outputs)
+        return all(output.has_vectors for output in self.outputs)
 
     def pairs(self, own: Result, original: Result, masks: Masks) -> Iterator[tuple[Output, torch.Tensor, torch.Tensor]]:
         """Yields each output of two results that has any real position."""
@@ -123,31 +145,17 @@ class Comparison:
 
     def distance(self, own: Result, original: Result, masks: Masks) -> torch.Tensor | float | None:
         """Returns the mean over the outputs, or None if there are none."""
-        each = [output.distance(*rows) for output, *rows in self.pairs(own, original, masks)]
+        each = [output.distances(*rows).mean() for output, *rows in self.pairs(own, original, masks)]
         return sum(each) / len(each) if each else None
 
     def probe(self, result: Result, masks: Masks) -> torch.Tensor:
         """Returns a number whose gradient stands in for that of the distance, which is 0 at the original."""
         return sum((output.probe(rows) for output, rows, _ in self.pairs(result, result, masks)), torch.zeros(()))
 
-    def numbers(self, own: Result, original: Result, masks: Masks) -> dict[str, tuple[float, int]]:
-        """Returns the distance, and the agreement or the similarity. Each comes with the positions that it covers."""
-        found: dict[str, list[tuple[float, int]]] = {}
-        for output, *rows in self.pairs(own, original, masks):
-            for name, value in {DISTANCE: output.distance(*rows), **output.likeness(*rows)}.items():
-                found.setdefault(name, []).append(
-                    (float(value.clamp(min=0) if name == DISTANCE else value), len(rows[0]))
-                )
-        return {name: (math.fsum(value for value, _ in each) / len(each), each[0][1]) for name, each in found.items()}
-
     def ideal(self) -> dict[str, float]:
         """Returns the original's own numbers."""
-        names = (
-            AGREEMENT if output.kind == LOGITS else SIMILARITY
-            for output in self.outputs
-            if output.kind == LOGITS or output.channels > 1
-        )
-        return {DISTANCE: 0.0, **dict.fromkeys(names, 1.0)} if self.outputs else {}
+        has_similarity = any(output.has_vectors and output.kind != LABELS for output in self.outputs)
+        return {DISTANCE: 0.0, AGREEMENT: 1.0} | ({SIMILARITY: 1.0} if has_similarity else {}) if self.outputs else {}
 
     def text(self) -> str:
         """Says what was read, as in `start_logits and end_logits as logits`."""
@@ -159,14 +167,19 @@ class Comparison:
         )
 
 
-def mean_of(batches: Sequence[Mapping[str, tuple[float, int]]]) -> dict[str, float | None]:
-    """Combines what `Comparison.numbers` has returned for each batch."""
-    found: dict[str, float | None] = {}
-    for name in dict.fromkeys(name for batch in batches for name in batch):
-        each = [batch[name] for batch in batches if name in batch]
-        mean = sum(value * count for value, count in each) / sum(count for _, count in each)
-        found[name] = mean if math.isfinite(mean) else None
-    return found
+@dataclasses.dataclass(frozen=True)
+class Known:
+    """The kinds of outputs for which `distill` names none.
+
+    Attributes:
+        logits: that of an output with this word in its name.
+        unnamed: that of a plain tensor, if any is known.
+        others: that of any other name.
+    """
+
+    logits: str = LOGITS
+    unnamed: str | None = None
+    others: str = VALUES
 
 
 def floats_in(result: Result) -> dict[str, torch.Tensor]:
@@ -174,8 +187,15 @@ def floats_in(result: Result) -> dict[str, torch.Tensor]:
     return {name: tensor for name, tensor in named(result) if tensor.is_floating_point() and tensor.dim()}
 
 
-def chosen(result: Result, names: Sequence[str] | None, kinds: str | Mapping[str, str], has_loss: bool) -> list[Output]:
+def chosen(
+    result: Result,
+    names: Sequence[str] | None,
+    kinds: str | Mapping[str, str],
+    has_loss: bool,
+    known: Known | None = None,
+) -> list[Output]:
     """Returns the outputs of a result that the user has named, or else the usual ones."""
+    known = known or Known()
     tensors = floats_in(result)
 
     def below(name: str) -> list[str]:
@@ -202,7 +222,13 @@ def chosen(result: Result, names: Sequence[str] | None, kinds: str | Mapping[str
     def kind_of(name: str) -> str:
         if isinstance(kinds, str) and kinds != AUTO:
             return kinds
-        is_named = name[:1].isalpha()
-        return given.get(name) or (VALUES if is_named and LOGITS not in name and not has_loss else LOGITS)
+        usual = known.logits if LOGITS in name else known.others if name[:1].isalpha() else known.unnamed
+        if not (kind := given.get(name) or usual):
+            raise ConfigurationError(
+                f"Nothing says what {Output(name, AUTO).title} of the model is, so no number could be trusted. "
+                'Pass distill="logits" for classes, "labels" for several labels, "values" for a regression or a '
+                'score, or "directions" for embeddings.'
+            )
+        return LOGITS if kind == LABELS and tensors[name].shape[1:] in ((), (1,)) else kind
 
     return [Output(name, kind_of(name)) for name in dict.fromkeys(wanted)]

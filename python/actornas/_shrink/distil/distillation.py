@@ -130,6 +130,19 @@ class Part(_StandIn):
         return self.network.result(made.leaves)
 
 
+class Runs(_StandIn):
+    """Runs a network on any number of batches, without their padding."""
+
+    def __init__(self, network: Network, padding: Padding) -> None:
+        super().__init__(network)
+        self._padding = padding
+
+    def forward(self, *args: Any, **kwargs: Any) -> Result:
+        call = _for(self.network, plain_call(args, kwargs))
+        masks = None if self._padding.given else self._padding.masks(call, None)
+        return self.network.result(self.network.run(self.network.whole, call, True, masks))
+
+
 def _for(network: Network, call: Call) -> Call:
     """The user's functions may give the inputs the 16 bits that the original has had."""
     return call.each(widened) if network.widens else call

@@ -15,7 +15,8 @@ from ..._supernet import split
 from ..._supernet.split import Batch
 from ..._supernet.totals import Numbers
 from ..trace.network import Network
-from .distance import DISTANCE, mean_of
+from .agreement import Answers, answers_in, numbers_of
+from .distance import DISTANCE
 from .distillation import Part, Teacher
 
 
@@ -50,7 +51,7 @@ class Judge(Scorer):
         super().__init__(dataclasses.replace(teacher.goal.task, loss=self._loss), progress)
         self.losses: list[float] = []
         self._teacher = teacher
-        self._batches: list[dict[str, tuple[float, int]]] | None = None
+        self._batches: list[list[Answers]] | None = None
 
     def of_network(self, network: Network, batch: Batch) -> dict[str, float]:
         return self.of_batch(Part(network, self._teacher.goal.padding, batch), batch)
@@ -61,13 +62,13 @@ class Judge(Scorer):
         if self._batches is not None and goal.comparison.outputs:  # or else the batch only gives statistics
             own = student.passes[0]
             pair = (teacher.outputs(leaves, batch) for leaves in (own.leaves, teacher.leaves(own.call, own.masks)))
-            self._batches.append(goal.comparison.numbers(next(pair), next(pair), own.masks))
+            self._batches.append(answers_in(goal.comparison, next(pair), next(pair), own.masks, 1))
         return loss if goal.has_loss else 0.0
 
     def numbers(
         self, score: Callable[[Batch], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
     ) -> Numbers:
-        batches: list[dict[str, tuple[float, int]]] = []
+        batches: list[list[Answers]] = []
         losses: list[float] = []
 
         def noted(batch: Batch) -> Any:
@@ -80,8 +81,10 @@ class Judge(Scorer):
         finally:
             self._batches = None
         batches, self.losses = batches[-len(jobs) :], losses[-len(jobs) :]  # a replay that fails reads them twice
-        own = mean_of(batches)
+        own = numbers_of(batches)
         if not self._teacher.goal.has_loss:
             numbers["loss"] = own.get(DISTANCE)
-            self.losses = [batch[DISTANCE][0] for batch in batches if batch]
+            self.losses = [
+                statistics.fmean(float(one.distances / one.positions) for one in own) for own in batches if own
+            ]
         return numbers | {name: value for name, value in own.items() if name not in numbers}

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..request import Request
 from ..user_types import Row
@@ -16,6 +17,9 @@ if TYPE_CHECKING:
     import torch
 
 TEXTS, PAIRS, PICTURES = "texts", "pairs", "pictures"
+CLASSES, LABELS, SCORES, VECTORS = "classes", "labels", "scores", "vectors"
+OF_TOKENS = TAGS, ANSWERS, TEXT = "tags", "answers", "text"
+MOST_TOKENS = 512
 
 
 @dataclasses.dataclass(frozen=True)
@@ -27,13 +31,56 @@ class Published:
         arguments: those of shrink() that suit it, such as `collate`.
         processor: the tokenizer or the processor of pictures, unless the model has its own.
         arranged: turns the user's rows into those of `train`.
+        is_decoder: whether it continues texts, and with a chat template in its tokenizer conversations.
     """
 
     model: torch.nn.Module
     reads: tuple[str, ...]
     arguments: Mapping[str, Any]
-    processor: object = None
+    processor: Any = None
     arranged: Callable[[list[Row]], list[Row]] = list
+    is_decoder: bool = False
+
+
+@dataclasses.dataclass(frozen=True)
+class Head:
+    """What a model is for, by its config.
+
+    Attributes:
+        task: None if it has no usual score.
+        kind: that of its output, unless the user has named one.
+        reads_outputs: whether `outputs` is the library's own function, so that all of its results have that kind.
+        aliases: other names of the `classes`.
+        collate: turns texts or pairs into a batch. `queries` and `passages` do so with an embedder's prompts.
+        pictures: turns pictures into a batch, if the model `reads_pictures` and its processor is known.
+        tokens: the user's limit on the length of a text.
+        positions: the most tokens that the model takes, if `collate` is known to cut a longer text.
+    """
+
+    task: str | None
+    kind: str | None
+    classes: Sequence[str] = ()
+    aliases: Sequence[str] = ()
+    collate: Any = None
+    queries: Any = None
+    passages: Any = None
+    reads_pictures: bool = False
+    pictures: Any = None
+    processor: Any = None
+    tokens: int | None = None
+    positions: int | None = None
+    reads_outputs: bool = False
+
+    def reading(self, collate: Any) -> Head:
+        return dataclasses.replace(self, collate=collate)
+
+    def tokenizer(self) -> Any:
+        if self.processor is None:
+            raise ConfigurationError("The labelled rows of this model need its tokenizer, as in processor=tokenizer.")
+        return self.processor
+
+    def longest(self) -> int:
+        return int(self.positions or min(self.tokenizer().model_max_length, MOST_TOKENS))
 
 
 class Library:
@@ -48,7 +95,7 @@ class Library:
     # ---- any call of shrink()
 
     def with_defaults(self, request: Request) -> Request:
-        """Says how the model is called, if the user has not."""
+        """Says how the model is called, if the user has not, and adds its `head`."""
         return request
 
     def settle(self, smaller: torch.nn.Module, original: torch.nn.Module) -> None:

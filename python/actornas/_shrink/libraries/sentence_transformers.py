@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import functools
+import random
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -11,10 +12,11 @@ from typing import TYPE_CHECKING, Any
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member
 from ..._supernet.split import Batch
+from ..distil.distance import DIRECTIONS, VALUES
 from ..request import Request
 from ..user_types import Model, Row
-from . import checkpoint, configs, transformers
-from .library import PAIRS, TEXTS, Library, Published, has_class_of
+from . import checkpoint, configs, library, transformers
+from .library import PAIRS, TEXTS, Head, Library, Published, has_class_of
 from .source import Source
 
 if TYPE_CHECKING:
@@ -40,7 +42,9 @@ class SentenceTransformers(Library):
             collate = functools.partial(_features, copy_of(model, lambda tensor: tensor.to("meta")))
         names = request.output_names or ["sentence_embedding" if _embeds(model) else "scores"]
         kind = ("directions" if _embeds(model) else "values") if request.distill == "auto" else request.distill
-        return dataclasses.replace(request, collate=collate, outputs=functools.partial(_outputs, names), distill=kind)
+        outputs, head = functools.partial(_outputs, names), _head(model, collate)
+        head = dataclasses.replace(head, kind=head.kind if request.distill == "auto" else None, reads_outputs=True)
+        return dataclasses.replace(request, collate=collate, outputs=outputs, distill=kind, head=head)
 
     def settle(self, smaller: Model, original: torch.nn.Module) -> None:
         for layer in smaller.children():
@@ -93,6 +97,28 @@ class SentenceTransformers(Library):
         )
 
 
+def _head(model: Model, collate: Any) -> Head:
+    reader = collate.args[0] if getattr(collate, "func", None) is _features else None
+    if not _embeds(model):
+        inner = member(model, configs.roots(model)[0])
+        task, kind = transformers.task_of(inner)
+        if task not in (library.CLASSES, library.LABELS):
+            return Head(library.SCORES, VALUES, collate=collate)
+        return Head(task, kind, transformers.classes_of(inner.config), collate=collate)
+    if reader is None:
+        return Head(library.VECTORS, DIRECTIONS, collate=collate)
+    prompts = reader.prompts if _other_prompts(reader) else {}
+    plain, queries, passages = (
+        functools.partial(
+            _features, reader, prompt=next((prompts[name] for name in names if name in prompts), _default(reader))
+        )
+        for names in ((), ("query",), ("document", "passage", "corpus"))
+    )
+    return Head(
+        library.VECTORS, DIRECTIONS, collate=plain, queries=queries, passages=passages, positions=reader.max_seq_length
+    )
+
+
 def _kind(source: Source) -> str:
     return str((source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer"))
 
@@ -115,11 +141,24 @@ def _embeds(module: torch.nn.Module) -> bool:
     return hasattr(module, "encode")
 
 
-def _features(reader: Model, rows: list[Row]) -> dict[str, Any]:
-    prompt = getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None))
+def _default(reader: Model) -> str:
+    return str(getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None)) or "")
+
+
+def _other_prompts(reader: Model) -> list[str]:
+    """A pooling that leaves out the prompt takes its length, which a trace fixes."""
+    pools_all = _embeds(reader) and all(getattr(part, "include_prompt", True) for part in reader)
+    return sorted({*getattr(reader, "prompts", {}).values()} - {"", None, _default(reader)}) if pools_all else []
+
+
+def _features(reader: Model, rows: list[Row], prompt: str | None = None) -> dict[str, Any]:
+    """Unless a prompt is given, each text gets one of the model's by chance."""
+    usual = _default(reader)
+    if (others := _other_prompts(reader)) and isinstance(rows[0], str):
+        rows, usual = [(random.choice([usual, *others]) if prompt is None else prompt) + row for row in rows], ""
     if hasattr(reader, "preprocess"):
-        return dict(reader.preprocess(rows, prompt=prompt))
-    return dict(reader.tokenize([(prompt or "") + row for row in rows]))
+        return dict(reader.preprocess(rows, prompt=usual or None))
+    return dict(reader.tokenize([usual + row for row in rows]))
 
 
 def _outputs(names: list[str], model: torch.nn.Module, batch: Batch) -> dict[str, torch.Tensor]:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import dataclasses
 import functools
+import importlib
 import json
 from collections.abc import Callable
 from pathlib import Path
@@ -12,10 +14,12 @@ import torch
 
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
-from ..._job.copies import copy_of, member
+from ..._job.copies import copy_of, member, unwrapped
+from ..distil.distance import AUTO, DIRECTIONS, LOGITS
+from ..request import Request
 from ..user_types import Model
 from . import checkpoint, configs, differences
-from .library import PICTURES, Library, Published, has_class_of
+from .library import CLASSES, PICTURES, Head, Library, Published, has_class_of
 from .source import Source
 
 if TYPE_CHECKING:
@@ -50,6 +54,23 @@ class Timm(Library):
 
     def owns(self, module: torch.nn.Module) -> bool:
         return has_class_of(module, "timm") and hasattr(module, "reset_classifier")
+
+    def with_defaults(self, request: Request) -> Request:
+        model, data = unwrapped(request.model), importlib.import_module("timm.data")
+        names, aliases = getattr(model, "pretrained_cfg", {}).get("label_names"), []
+        if not names and model.num_classes and (subset := data.infer_imagenet_subset(model)):
+            known = data.ImageNetInfo(subset)
+            aliases = known.label_names()
+            names = [known.label_name_to_description(name) for name in aliases]
+        head = Head(
+            CLASSES if model.num_classes else None,
+            (LOGITS if model.num_classes else DIRECTIONS) if request.distill == AUTO else None,
+            names or [*map(str, range(model.num_classes))],
+            aliases,
+            reads_pictures=True,
+            pictures=functools.partial(_pixels, _transform(model)) if request.labelled else None,
+        )
+        return dataclasses.replace(request, head=head)
 
     def settle(self, smaller: Model, original: Model) -> None:
         after, before = (_first_matrix(model.get_classifier()) for model in (smaller, original))
@@ -115,11 +136,15 @@ class Timm(Library):
             source.require_readable(["model.safetensors"])
             model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{source.name}", pretrained=True)
             _require_classifier(source, model)
-        data: Any = timm.data
-        transform = data.create_transform(**data.resolve_model_data_config(model))
+        transform = _transform(model)
         kind = "logits" if model.num_classes else "directions"
         arguments = {"collate": functools.partial(_pixels, transform), "batch_size": 8, "distill": kind}
         return Published(model.eval(), (PICTURES,), arguments)
+
+
+def _transform(model: Model) -> Any:
+    data = importlib.import_module("timm.data")
+    return data.create_transform(**data.resolve_model_data_config(model))
 
 
 def _require_classifier(source: Source, model: Model) -> None:

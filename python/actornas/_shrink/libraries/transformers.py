@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import functools
 import json
 from collections.abc import Callable
@@ -12,20 +13,33 @@ import torch
 
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
+from ..._job.copies import unwrapped
 from ..._job.reloading import is_pretrained
+from ..distil import distance
+from ..request import Request
 from ..user_types import Model, Row
-from . import checkpoint, unequal_layers
-from .library import PAIRS, PICTURES, TEXTS, Library, Published
+from . import checkpoint, decoders, library, unequal_layers
+from .library import MOST_TOKENS, PAIRS, PICTURES, TEXTS, Head, Library, Published
 from .source import Source
 
 if TYPE_CHECKING:
     from PIL.Image import Image
 
-_MOST_TOKENS, _TOKENS_OF_A_DECODER = 512, 128
-_MOST_CHARACTERS = 8_000_000
+_TOKENS_OF_A_DECODER = 128
 _HIDDEN_WORDS = 0.15
 _TASKS = "SequenceClassification", "TokenClassification", "QuestionAnswering", "MaskedLM", "CausalLM"
 _AUTO_CLASSES = [*(f"AutoModelFor{task}" for task in (*_TASKS, "ImageClassification")), "AutoModel"]
+# The usual score of each head, and the kind of its output.
+_HEADS = {
+    "SequenceClassification": (library.CLASSES, distance.LOGITS),
+    "ImageClassification": (library.CLASSES, distance.LOGITS),
+    "TokenClassification": (library.TAGS, distance.LOGITS),
+    "QuestionAnswering": (library.ANSWERS, distance.TOKENS),
+    "CausalLM": (library.TEXT, distance.TOKENS),
+    "LMHeadModel": (library.TEXT, distance.TOKENS),
+    "MaskedLM": (None, distance.TOKENS),
+    "ConditionalGeneration": (None, distance.TOKENS),
+}
 _READER_CONFIGS = "tokenizer_config.json", "preprocessor_config.json", "processor_config.json"
 # Without one of these, transformers takes a default or another file.
 OPTIONAL_FILES = (
@@ -40,6 +54,26 @@ class Transformers(Library):
 
     def owns(self, module: torch.nn.Module) -> bool:
         return is_pretrained(module)
+
+    def with_defaults(self, request: Request) -> Request:
+        config, processor = unwrapped(request.model).config, request.processor
+        task, kind = task_of(unwrapped(request.model))
+        is_own = getattr(request.collate, "func", None) is _tokens
+        reads_pictures = unwrapped(request.model).main_input_name == "pixel_values"
+        head = Head(
+            task,
+            kind if request.distill == distance.AUTO else None,
+            classes_of(config) if task in (library.CLASSES, library.LABELS, library.TAGS) else (),
+            collate=request.collate,
+            reads_pictures=reads_pictures,
+            pictures=functools.partial(_pixels, processor) if reads_pictures and processor else None,
+            processor=processor,
+            tokens=request.tokens,
+            positions=_longest(processor, config, request.tokens) if is_own else None,
+        )
+        # The stored runs of the command have this word among their inputs.
+        is_named = request.origin and kind in (distance.VALUES, distance.LABELS)
+        return dataclasses.replace(request, head=head, distill=distance.VALUES if is_named else request.distill)
 
     def uses(self, module: Model, call: Call) -> dict[str, Callable[[], object]]:
         return {"generate": functools.partial(_generate, module, call)} if module.can_generate() else {}
@@ -104,19 +138,43 @@ class Transformers(Library):
         tokenizer = transformers.AutoTokenizer.from_pretrained(source.name, **trusted)
         if len(tokenizer) <= len(tokenizer.all_special_tokens):
             raise ConfigurationError(f"{source.name} has no tokenizer. Save it into the same folder as the model.")
-        longest = min(tokenizer.model_max_length, getattr(config, "max_position_embeddings", None) or _MOST_TOKENS)
+        if tokenizer.pad_token is None and auto.endswith("Classification"):
+            raise ConfigurationError(
+                f"The tokenizer of {source.name} has no pad_token, so no batch has texts of different lengths. "
+                "Set it, and pad_token_id in the config, and save both again."
+            )
         if auto.endswith("CausalLM") or tokenizer.pad_token is None:
-            passages = functools.partial(_passages, tokenizer, min(longest, tokens or _TOKENS_OF_A_DECODER))
-            return Published(model, (TEXTS,), {"collate": _stacked, "batch_size": 2} | compared, tokenizer, passages)
-        collate = functools.partial(_tokens, tokenizer, min(longest, tokens or _MOST_TOKENS), auto.endswith("MaskedLM"))
-        has_scores = auto.endswith("SequenceClassification") and (
-            config.num_labels == 1 or config.problem_type in ("regression", "multi_label_classification")
-        )
+            length = _longest(tokenizer, config, tokens or _TOKENS_OF_A_DECODER)
+            arguments = {"collate": _stacked, "batch_size": 2} | compared
+            passages = functools.partial(decoders.passages, tokenizer, length)
+            return Published(model, (TEXTS,), arguments, tokenizer, passages, auto.endswith("CausalLM"))
+        collate = functools.partial(_tokens, tokenizer, _longest(tokenizer, config, tokens), auto.endswith("MaskedLM"))
         reads = (PAIRS,) if auto.endswith("QuestionAnswering") else (TEXTS, PAIRS)
-        if has_scores and config.num_labels == 1 and config.problem_type != "regression":
+        if task_of(model)[0] == library.SCORES and config.problem_type != "regression":
             reads = (PAIRS, TEXTS)  # it is probably a reranker
-        arguments = {"collate": collate, "batch_size": 16, "distill": "values" if has_scores else "auto"}
-        return Published(model, reads, arguments | compared, tokenizer)
+        return Published(model, reads, {"collate": collate, "batch_size": 16} | compared, tokenizer)
+
+
+def task_of(model: Model) -> tuple[str | None, str | None]:
+    """Returns the usual score of a model, and the kind of its logits."""
+    names, config = [kind.__name__ for kind in type(model).__mro__], model.config
+    task, kind = next((found for name in names for end, found in _HEADS.items() if end in name), (None, None))
+    if task != library.CLASSES:
+        return task, kind
+    if config.problem_type == "multi_label_classification" and config.num_labels > 1:
+        return library.LABELS, distance.LABELS
+    if config.problem_type == "regression" or config.num_labels == 1:
+        return library.SCORES if config.num_labels == 1 else None, distance.VALUES
+    return task, kind
+
+
+def classes_of(config: Any) -> list[str]:
+    return [str(config.id2label.get(place, place)) for place in range(config.num_labels)]
+
+
+def _longest(tokenizer: Any, config: Any, tokens: int | None) -> int:
+    positions = getattr(config, "max_position_embeddings", None) or MOST_TOKENS
+    return int(min(tokenizer.model_max_length, positions, tokens or MOST_TOKENS))
 
 
 def trust(folder: Path) -> str:
@@ -191,15 +249,6 @@ def _tokens(tokenizer: Any, longest: int, hides_words: bool, rows: list[Row]) ->
         is_word = ~torch.isin(ids, torch.tensor(tokenizer.all_special_ids))
         batch["input_ids"] = ids.masked_fill(is_word & (torch.rand(ids.shape) < _HIDDEN_WORDS), tokenizer.mask_token_id)
     return batch
-
-
-def _passages(tokenizer: Any, length: int, texts: list[str]) -> list[torch.Tensor]:
-    """Joins the texts, and cuts them into rows of one length. Each begins as a prompt does."""
-    start = tokenizer("a").input_ids[:1] if tokenizer("a").input_ids[0] == tokenizer.bos_token_id else []
-    texts = texts[:: 1 + sum(map(len, texts)) // _MOST_CHARACTERS]
-    rows = tokenizer([f"{text}\n" for text in texts], add_special_tokens=False, verbose=False).input_ids
-    ids, step = [token for row in rows for token in row], max(1, length - len(start))
-    return [torch.tensor(start + ids[place : place + step]) for place in range(0, len(ids) - step + 1, step)]
 
 
 def _stacked(rows: list[torch.Tensor]) -> dict[str, torch.Tensor]:

@@ -84,7 +84,7 @@ class ModuleSpace:
             found = self._restricted(free, subject)
         if isinstance(found, str):
             return found
-        bound = quality.LARGEST if request.at_least else self._bound
+        bound = quality.LARGEST if request.seeks_quality else self._bound
         if (least := self._least(found[0])) > bound >= free.share(free.narrowest(free.elastic.blocks)):
             whole = whole_text(subject.model, found[0].elastic)
             return f"the smallest such module has a share of {least:.3g}. {whole}".rstrip(". ")

@@ -26,7 +26,7 @@ from ..user_types import Leaf, Result
 # The covariance of more inputs would take over 600 MB.
 MOST_INPUTS = 12288
 # Further samples hardly change a layer's covariance once it has this many for each input.
-_SAMPLES_PER_INPUT = 12
+SAMPLES_PER_INPUT = 12
 _LEAST_SAMPLES_OF_A_BATCH = 2048
 _STRIPES = 4
 # The gradients of a layer with more outputs count as uncorrelated.
@@ -115,7 +115,7 @@ class Moments:
 
     def is_complete(self, parts: int) -> bool:
         """Whether so many parts like this one have enough samples."""
-        return parts * self.count >= _SAMPLES_PER_INPUT * len(self.mean)
+        return parts * self.count >= SAMPLES_PER_INPUT * len(self.mean)
 
     def finish(self) -> None:
         shift, upper = self._sum / self._weight, self.covariance.triu_().div_(self._weight)

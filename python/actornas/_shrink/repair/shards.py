@@ -44,6 +44,7 @@ class Shards:
         effort: the length of each shard.
         most_rows: those of a batch that are read.
         has_batches: whether each row of the data is a whole batch.
+        may_round: whether a worker looks for a faster type than 32 bits.
         device: replaces the worker's device.
     """
 
@@ -56,6 +57,7 @@ class Shards:
     effort: Effort
     most_rows: int
     has_batches: bool
+    may_round: bool
     device: torch.device | None = None
 
     @property
@@ -108,7 +110,8 @@ class Shards:
         """Each worker finds the fastest type of its own device."""
         device, train = self.device or worker_device(), self.data.splits()["train"]
         batches = (self._batch(train, step, _CHECKED_ROWS, device)[0] for step in range(2))
-        return Teacher(self.program, self.goal, device).in_fastest_type(batches)
+        teacher = Teacher(self.program, self.goal, device)
+        return teacher.in_fastest_type(batches) if self.may_round else teacher
 
     def added(self, folders: Iterable[Path], device: torch.device) -> Sums:
         """Adds the sums in the folders of all trials. Only one of them is in memory at a time."""
@@ -128,7 +131,7 @@ class Shards:
         for owner, reader in ((own, reader) for own in range(len(rows)) for reader in self._layers_of(own)):
             if reader in moments:
                 moments[reader].gradients *= max(rows) / rows[owner]
-        return Sums({reader: moments[reader] for reader in self.readers if reader in moments}, min(rows))
+        return Sums({reader: moments[reader] for reader in self.readers if reader in moments}, max(rows))
 
 
 if __name__ == "__main__":

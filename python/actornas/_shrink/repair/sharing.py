@@ -21,7 +21,10 @@ from .shards import SHARD, Shards, Sums
 
 _KIND = Kind("shrink", "actornas._shrink.repair.shards", TrialCalls)
 # The user's keys that say where and how a worker runs.
-_OF_WORKERS = "workers.", "evaluation.command", "evaluation.data", "evaluation.snapshot"
+_OF_WORKERS = (
+    "workers.",
+    *(f"evaluation.{key}" for key in ("command", "data", "snapshot", "timeout", "cores", "attempts")),
+)
 
 
 def sums_of(shards: Shards, device: torch.device, given: Mapping[str, Any], cluster: str | None) -> Sums:
@@ -38,12 +41,17 @@ def sums_of(shards: Shards, device: torch.device, given: Mapping[str, Any], clus
         "run.id": name,
     }
     with contextlib.ExitStack() as stack:
-        scratch = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="actornas-")))
         if cluster:
+            stack.callback(Path(f"{name}-job.pickle").unlink, missing_ok=True)  # nodes may read it in this folder
             stack.callback(submitting.discard, cluster, name)
         else:
-            keys |= {"run.directory": str(scratch), "evaluation.command": COMMAND}
-        trials = Launch(_KIND, shards, device, quiet=True).run(keys, f"{name}-", cluster)
+            (runs := Path(given.get("run.directory", "runs"))).mkdir(parents=True, exist_ok=True)
+            scratch = stack.enter_context(tempfile.TemporaryDirectory(prefix=".calibration-", dir=runs))
+            keys |= {"run.directory": scratch, "evaluation.command": COMMAND, "workers.count": shards.division.workers}
+        try:
+            trials = Launch(_KIND, shards, device, quiet=True).run(keys, f"{name}-", cluster)
+        except submitting.StoppedError:
+            raise submitting.StoppedError("A user has stopped the calibration. Repeat the call.") from None
         done = {row[SHARD]: row["trial"] for row in trials if row.get("loss") is not None}
         if len(done) < count:
             raise SearchError(with_last_failure("The workers cannot calibrate.", trials.folder, cluster))

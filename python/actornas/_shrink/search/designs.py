@@ -20,10 +20,11 @@ from ..._supernet.torch_tensors import to_device
 from ..deliver import model_files
 from ..distil import optimizers
 from ..distil.distance import DISTANCE
-from ..distil.distillation import Answers, Teacher
+from ..distil.distillation import Answers, Runs, Teacher
 from ..distil.judging import Judge, Measurement
 from ..distil.students import Students
 from ..earlier import Earlier
+from ..labelled.scoring import Scoring
 from ..plan import Effort, Plan
 from ..repair.least_squares import Repair
 from ..split.data import spread, widened
@@ -89,7 +90,9 @@ def require_reachable(prepared: Prepared, bound: float) -> None:
         )
 
 
-def choose(prepared: Prepared, plan: Plan, students: Students, timer: Timer) -> tuple[Start, list[str]]:
+def choose(
+    prepared: Prepared, plan: Plan, students: Students, timer: Timer, scoring: Scoring | None = None
+) -> tuple[Start, list[str]]:
     """Returns the start of a new run, and notes."""
     designs, bounds, harms = Designs(prepared, plan, students), prepared.original.request.bounds, students.repair.harms
     middle = statistics.median_low(bounds)
@@ -97,8 +100,8 @@ def choose(prepared: Prepared, plan: Plan, students: Students, timer: Timer) -> 
         sensitivities=prepared.space.sensitivities(middle, harms), whole_from=0 if plan.is_brief else _WHOLE_FROM
     )
     rate = designs.rate(space, middle)
-    if prepared.at_least:
-        bounds = designs.bounds_for(prepared.at_least, space, rate)
+    if prepared.original.request.seeks_quality:
+        bounds = designs.bounds_for(scoring, space, rate)
         middle = statistics.median_low(bounds)
         space = space.noting(sensitivities=space.sensitivities(middle, harms))
 
@@ -131,7 +134,7 @@ class Designs:
         self._prepared, self._original, self._plan, self._students = prepared, prepared.original, plan, students
         self._teacher = Teacher(students.elastic.program, prepared.goal, self._original.device, plan.products)
         self._measured: dict[Shape, Measurement] = {}
-        self._end = math.inf
+        self._end, self._ends = math.inf, dict[float, float]()
 
     def with_sorted_blocks(self, space: Space) -> Space:
         """Replaces the estimated order of the blocks by the loss without each, if measuring it takes no time."""
@@ -143,7 +146,8 @@ class Designs:
 
     def within(self, space: Space, bound: float) -> dict[str, Choices]:
         """Returns the simple ways to meet a bound, by name. The first is the usual one, or has clearly beaten it."""
-        is_whole, self._end = space.fits(bound, (), whole_streams=True), monotonic() + self._plan.comparing
+        self._end = self._ends.setdefault(bound, monotonic() + self._plan.comparing)
+        is_whole = space.fits(bound, (), whole_streams=True)
         powers = _POWERS if self._trusts_harms else _POWERS[:1]
         by_harm = [space.design(bound, (), is_whole, power) for power in powers if space.fits(bound, ())]
         found = {
@@ -159,7 +163,8 @@ class Designs:
         usual = BY_HARM if self._trusts_harms else UNIFORM
         usual_first = sorted(distinct.values(), key=lambda design: design[0] != usual)
         best = self._clearly_best(space, [choices for _, choices in usual_first])
-        compared = (design for shape, design in distinct.items() if shape in self._measured or design[1] is best)
+        is_late = monotonic() > self._end  # then no worker should measure the others either
+        compared = (one for shape, one in distinct.items() if not is_late or shape in self._measured or one[1] is best)
         return dict(sorted(compared, key=lambda design: design[1] is not best))
 
     @property
@@ -172,10 +177,9 @@ class Designs:
         """A later design replaces the best so far only if its lead exceeds the error of that lead."""
         best, *others = designs
         for choices in others:
-            rival = self.measured(space.shape(best))
-            if monotonic() > self._end:
-                break
-            own = self.measured(space.shape(choices))
+            if monotonic() > self._end and space.shape(choices) not in self._measured:
+                continue
+            rival, own = self.measured(space.shape(best)), self.measured(space.shape(choices))
             if own.loss + own.paired_error(rival) < rival.loss:
                 best = choices
         return best
@@ -268,13 +272,15 @@ class Designs:
             return Rate(share)
         return Rate(float(f"{share * optimizers.typical_size(self._students.elastic.program):.2g}"))
 
-    def bounds_for(self, at_least: Mapping[str, float], space: Space, rate: Rate) -> list[float]:
+    def bounds_for(self, scoring: Scoring | None, space: Space, rate: Rate) -> list[float]:
         """Returns the sizes around the least one that has a quality after a short training."""
         tests = self._plan.size_tests
         effort = Effort(tests.batches / quality.TESTS, tests.seconds / quality.TESTS)
 
         def has_quality(student: Network) -> bool:
-            return not quality.shortfall(self._measure(student, only_loss=False).numbers, at_least)
+            if scoring and (most := self._original.request.max_loss):
+                return scoring.compared(Runs(student, self._prepared.goal.padding), chooses=True).meets(most)
+            return not quality.shortfall(self._measure(student, only_loss=False).numbers, self._prepared.at_least)
 
         def is_enough(size: float) -> bool:
             shape = space.shape(space.design(size, whole=True, power=1))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import json
+import os
 import shutil
 import sys
 from datetime import timedelta
@@ -22,7 +23,8 @@ from ..._job.launch import Kind, Launch, stem_of
 from .. import plan
 from ..earlier import Place, place_of
 from ..job import Job
-from ..plan import Plan
+from ..labelled.scoring import Scoring
+from ..plan import Plan, Team
 from ..request import Request
 from ..trace.network import Network
 from ..trace.original import Original
@@ -57,9 +59,12 @@ class Run:
     place: Place
 
     @staticmethod
-    def of(original: Original) -> Run:
+    def of(original: Original, scoring: Scoring | None = None) -> Run:
         request = original.request
         known, data = _inputs_of(request), dataclasses.replace(original.data)
+        if scoring and request.max_loss:
+            known.add("max_loss", repr(request.max_loss))
+            known.add("the labelled rows", scoring.digest())
         stem = stem_of(_KIND, data, known, request.keys, request.cluster)
         return Run(known, data.fingerprints or {}, place_of(request, stem, known))
 
@@ -69,9 +74,20 @@ class Run:
         return 1 + (self.place.earlier.trainings if self.place.earlier else 0)
 
 
-def workers(request: Request) -> int:
+def team(request: Request, device: torch.device) -> Team:
+    """A calibration must not wait behind another search, or move from a GPU to processors."""
     if request.cluster:
-        return max(1, submitting.workers_of(request.cluster))
+        devices, is_busy = submitting.status_of(request.cluster)
+        is_slower = device.type != "cpu" and not all(own.startswith("gpu") for own in devices)
+        return Team(max(1, len(devices)), 1 if is_busy or is_slower else max(1, len(devices)))
+    if device.type != "cpu":
+        return Team(workers(request), max(1, min(workers(request), torch.cuda.device_count())))
+    # The caller's own threads may be all that this machine has. PyTorch takes one for every two of a core.
+    threads, cores = torch.get_num_threads(), getattr(os, "process_cpu_count", os.cpu_count)() or 1
+    return Team(workers(request), max(1, min(workers(request), cores // (2 * threads if threads > 1 else 1))))
+
+
+def workers(request: Request) -> int:
     count, devices = request.keys.get("workers.count"), request.keys.get("workers.devices")
     if isinstance(count, int):
         return count
@@ -103,7 +119,7 @@ def search(run: Run, prepared: Prepared, job: Job) -> tuple[Trials, Launch]:
         "objectives": configuration.goals({"loss": "min", BOUND: "min"}),
     }
     # A share that follows from a measured time or quality differs in each call.
-    if not (request.at_least or request.amounts):
+    if not (request.seeks_quality or request.amounts):
         keys |= limits
     keys |= own_gpus(request, prepared.original.device) | dict(request.keys)
     keys["run.id"] = run.place.name
@@ -210,7 +226,7 @@ def _leave_repaired(job: Job, run: Path, is_new: bool) -> None:
 
 
 def _inputs_of(request: Request) -> Inputs:
-    bounds = None if request.at_least else (request.measure, sorted(request.amounts or request.bounds))
+    bounds = None if request.seeks_quality else (request.measure, sorted(request.amounts or request.bounds))
     return Inputs(
         {"the model": Model(unwrapped(request.model), is_trained=True), "the bounds": bounds}
         | {name: request.data.get(name) for name in ("train", "valid", "test")}

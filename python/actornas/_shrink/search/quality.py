@@ -19,15 +19,14 @@ _ROUNDING = 1e-6
 
 
 def least_values(given: Mapping[str, float], original: Mapping[str, float]) -> dict[str, float]:
-    """Returns the wanted numbers under the names that the table has. The agreement of vectors is their similarity."""
+    """Checks the names of the wanted numbers."""
     known = [name for name in original if not name.startswith("test_") and name not in ("loss", "distance")]
-    names = {name: "similarity" if name == "agreement" and name not in known else name for name in given}
-    if unknown := [name for name in given if names[name] not in known]:
+    if unknown := [name for name in given if name not in known]:
         raise ConfigurationError(
             f"shrink() cannot require {unknown[0]}, because this call has only the numbers {known} "
             "that should be high. Return such a number from evaluate, and name it in at_least."
         )
-    wanted = {names[name]: value for name, value in given.items()}
+    wanted = dict(given)
     for name in (name for name, least in wanted.items() if shortfall(original, {name: least})):
         warn(f"The call asks for {name} {wanted[name]:g}, but the original has only {original[name]:.4g} on valid.")
     return wanted

@@ -35,6 +35,7 @@ class Setup:
         example: a call of the model, on the CPU.
         share_name: the name of the number that the bounds limit.
         call: what a later call with more time must know of this one.
+        reported: the rows that no call of this run has trained on, beside those of `valid`.
         device: replaces the worker's device.
     """
 
@@ -47,6 +48,7 @@ class Setup:
     plan: Plan
     students: Students
     start: Start
+    reported: int = 0
     device: torch.device | None = None
 
     @property
@@ -56,7 +58,8 @@ class Setup:
     def stored(self) -> dict[str, Any]:
         """Returns what a run must remember of this call, because the next one measures other things."""
         start = self.start
-        return {"bounds": list(start.bounds), "muon_period": self.plan.optimizer.muon_period, **start.space.stored()}
+        own = {"bounds": list(start.bounds), "muon_period": self.plan.optimizer.muon_period}
+        return own | {"reported": self.reported, **start.space.stored()}
 
     def restored(self, text: str | None) -> Setup:
         """Returns the job of a run, which an earlier call may have begun."""
@@ -65,7 +68,11 @@ class Setup:
             start, space=start.space.restored(stored), bounds=stored.get("bounds", start.bounds)
         )
         optimizer = dataclasses.replace(self.plan.optimizer, muon_period=stored.get("muon_period", 0))
-        return dataclasses.replace(self, start=start, plan=dataclasses.replace(self.plan, optimizer=optimizer))
+        plan, reported = (
+            dataclasses.replace(self.plan, optimizer=optimizer),
+            min(self.reported, stored.get("reported", 0)),
+        )
+        return dataclasses.replace(self, start=start, plan=plan, reported=reported)
 
     @property
     def layout(self) -> str:

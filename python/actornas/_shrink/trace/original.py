@@ -8,6 +8,7 @@ import functools
 import math
 import statistics
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -20,16 +21,17 @@ from ..._job.calls import Call
 from ..._job.copies import copy_of, on_cpu, unwrapped, working_copy
 from ..._job.order_check import check_order
 from ..._job.scoring import Scorer
-from ..._job.task import Task
+from ..._job.task import Data, Task
 from ..._job.timing import wait_for
 from ..._supernet.flop_counter import counted
 from ..._supernet.split import Batch
 from ..._supernet.torch_tensors import COARSE, tensors_of, to_device
 from ..distil import distance
-from ..distil.distance import LOGITS, VALUES, Comparison, Output
+from ..distil.distance import AGREEMENT, LABELS, LOGITS, VALUES, Comparison, Known, Output
 from ..distil.distillation import Goal
+from ..distil.kinds import LossWatch
 from ..request import Request
-from ..split.data import Rows, widened
+from ..split.data import Kin, Rows, widened
 from ..user_types import Result
 from . import layers, modes, padding, word_tables
 from .mappings import own_mappings
@@ -46,6 +48,7 @@ _USUAL_SECONDS = 300
 # The error of a comparison follows from how it varies between the batches of valid.
 _LEAST_VALID_BATCHES = 8
 _SHARED_ELEMENTS = 100_000
+_OTHER_ANSWERS, _LEAST_BATCHES, _FAR_LONGER = 3, 5, 4
 _SAMPLES, _TYPICAL = 4, 9
 _BATCHES_OF_WORDS = 200
 
@@ -216,8 +219,10 @@ class Original:
             divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
             self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
         if "valid" not in self.splits:
-            self._given_rows = len(set(self.splits["train"].numbers()))
-        self.hold_out(0 if "valid" in self.splits else self._held_out(self.request.seconds))
+            self._find_kin()
+        held = 0 if "valid" in self.splits else self._held_out(self.request.seconds)
+        self.hold_out(held, held and self._reported())
+        self._join_short_texts()
         if self.is_cheap:
             [batch], taken = self.batches("train", [0]), self.batch_rows()
         began = monotonic()
@@ -226,9 +231,25 @@ class Original:
         wait_for(self.device)
         self.row_seconds = (monotonic() - began) / taken
 
-    def hold_out(self, rows: int) -> None:
-        """Lets so many rows of train validate, or with 0 the user's own."""
-        self.use(dataclasses.replace(self.data, held_out=rows))
+    def _find_kin(self) -> None:
+        """With a loss, copies say how likely a label is."""
+        train, has_sampler = self.splits["train"], getattr(self.data.parts["train"], "batch_size", 1) is None
+        kin = Kin() if self.has_loss or has_sampler else Kin.of(Data.splits(self.data)["train"])
+        self.use(dataclasses.replace(self.data, kin=kin))
+        self._given_rows = len(kin.leaders(train)) if kin.are_copies else train.size
+
+    def _join_short_texts(self) -> None:
+        head, train = self.request.head, self.data.parts["train"]
+        if head and head.positions and not self.has_loss and isinstance(train, list) and isinstance(train[0], str):
+            shapes = (
+                self.goal.padding.masks(self.call(one), one).shape for one in self.batches("train", range(_SAMPLES))
+            )
+            if _FAR_LONGER * max(shape[1] if shape else math.inf for shape in shapes) <= head.positions:
+                self.use(dataclasses.replace(self.data, joins=True))
+
+    def hold_out(self, rows: int, reported: int) -> None:
+        """Lets so many rows of train validate, or with 0 the user's own, and so many report."""
+        self.use(dataclasses.replace(self.data, held_out=rows, reported=reported))
         if not (self.is_cheap or self.has_loss or self.task.evaluate):
             most = min(self.batch_rows("valid"), math.ceil(self.splits["valid"].size / _LEAST_VALID_BATCHES))
             self.use(dataclasses.replace(self.data, most={**self.data.most, "valid": most}))
@@ -302,7 +323,9 @@ class Original:
         rule = padding.rule_for(self.module, call, request.mask)
         if request.distill is None:
             return Goal(self.task, Comparison(), rule)
-        outputs = distance.chosen(result, request.output_names, request.distill, self.has_loss)
+        # A library may have put a word into `distill` that says less than its kind.
+        kinds = distance.AUTO if request.head and request.head.kind else request.distill
+        outputs = distance.chosen(result, request.output_names, kinds, self.has_loss, self._known_kinds(batch, result))
         if not outputs and not self.has_loss:
             raise ConfigurationError(
                 f"The model returns {result!r:.80}, which has no tensor of floats with rows. "
@@ -325,6 +348,34 @@ class Original:
         described = [dataclasses.replace(output, scale=output.scale / unit) for output in described]
         return Goal(self.task, Comparison(described, self._read), rule, self.has_loss)
 
+    def _known_kinds(self, batch: Batch, result: Result) -> Known:
+        """The model's config says what its own result is. For any other, the user's loss may tell."""
+        head, results, watch = self.request.head, list[Result](), LossWatch()
+        if head and head.kind and head.reads_outputs:
+            return Known(head.kind, head.kind, head.kind)
+
+        def note(_: torch.nn.Module, args: object, own: Result) -> None:
+            results.append(own)
+            watch.begin()
+
+        with watch, self.module.register_forward_hook(note):
+            self.task.loss(self.module, batch)
+        of_loss = watch.kind() if self.has_loss else None
+        own, read = ([*distance.floats_in(one).values()][:1] for one in (results[0], result))
+        is_own = [tensor.shape for tensor in own] == [tensor.shape for tensor in read]
+        kind = head.kind if head and is_own else None
+        of_logits = kind or (LABELS if of_loss == LABELS else LOGITS)
+        return Known(of_logits, kind or of_loss or self._earlier_kind(), of_loss or VALUES)
+
+    def _earlier_kind(self) -> str | None:
+        """The stored runs of a call without `distill` have compared logits."""
+        keys = self.request.keys
+        return (
+            LOGITS
+            if Path(keys.get("run.directory", "runs"), keys.get("run.id") or "", "config.conf").exists()
+            else None
+        )
+
     def _follows_tokens(self, output: Output, batch: Batch, tensor: torch.Tensor) -> bool:
         """Whether an output in the shape of the mask has a number for each token.
 
@@ -344,14 +395,12 @@ class Original:
         masks = self.goal.padding.masks(self.call(batch), batch)
         pairs = list(self.goal.comparison.pairs(result, result, masks))
         for output, rows, _ in pairs:
-            if not (rows.clamp(min=-1) if output.kind == LOGITS else rows).isfinite().all():
+            if not (rows.clamp(min=-1) if output.has_classes else rows).isfinite().all():
                 raise ConfigurationError(
                     f"On a batch of {name}, {output.title} of the model has NaN or infinite values. "
                     "Check the data and the weights. To leave out an output, name the others in outputs."
                 )
-        return (
-            len(pairs[0][1]) if pairs and pairs[0][0].kind == LOGITS and pairs[0][0].channels > _HELD_POSITIONS else 0
-        )
+        return len(pairs[0][1]) if pairs and pairs[0][0].has_classes and pairs[0][0].channels > _HELD_POSITIONS else 0
 
     def valid_rows(self, seconds: float) -> int:
         """Returns the size of valid in a call with this time. More time holds out more of train."""
@@ -363,9 +412,25 @@ class Original:
             raise ConfigurationError(
                 "train has only one row or batch, so no part of it can validate. Pass more, or valid."
             )
+        return max(1, min(self._given_rows // 10, self._affordable_rows(seconds)))
+
+    def _reported(self) -> int:
+        """Each file reads them only once."""
+        has_batches = getattr(self.data.parts["train"], "batch_size", 1) is None
+        if has_batches and self.splits["train"].batches_per_pass(self.data.batch_size) < _LEAST_BATCHES:
+            return 0
+        return min(self._given_rows // 10, 2 * self._affordable_rows(self.request.seconds))
+
+    def _affordable_rows(self, seconds: float | None) -> int:
         flops = _HELD_FLOPS_PER_SECOND * (seconds or _USUAL_SECONDS) * self._speed
         enough = min(_HELD_ROWS, _HELD_POSITIONS / (self._positions or 1), flops / max(1, self.row_flops))
-        return max(1, min(self._given_rows // 10, max(_LEAST_HELD, int(enough))))
+        return max(_LEAST_HELD, int(enough), 2 * self.rows_for_goal())
+
+    def rows_for_goal(self) -> int:
+        """Returns the rows in which a model with the wanted agreement gives a few other answers."""
+        least, outputs = self.request.at_least.get(AGREEMENT, 0), self.goal.comparison.outputs
+        counts_rows = any((one.has_classes or one.kind == LABELS) and not one.has_words for one in outputs)
+        return math.ceil(_OTHER_ANSWERS / max(1 - least, 0.001)) if counts_rows and least else 0
 
     @torch.no_grad()
     def samples(self) -> dict[str, Call]:

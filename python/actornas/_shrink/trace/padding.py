@@ -52,6 +52,11 @@ class Masks:
         """The share of the input's positions that are no padding."""
         return 1 if (mask := self._masks[False]) is None else max(float(mask.float().mean()), 0.01)
 
+    def lengths(self) -> list[int]:
+        """Returns the real positions of each row of the input, or nothing without a mask."""
+        mask = self._masks[False]
+        return [] if self.shape is None else [self.shape[1]] * self.shape[0] if mask is None else mask.sum(1).tolist()
+
     def of_input(self, tokens: torch.Tensor) -> torch.Tensor:
         mask = self._masks[False]
         return mask if mask is not None and mask.shape == tokens.shape else torch.ones_like(tokens, dtype=torch.bool)

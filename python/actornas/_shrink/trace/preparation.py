@@ -215,6 +215,7 @@ def _description(
     }
     untraced = sum(parameter.numel() for parameter in model.parameters()) - elastic.cost("parameters", elastic.full())
     goal: dict[str, Any] = {"amounts": list(original.request.amounts), "at_least": at_least}
+    goal["max_loss"] = original.request.max_loss
     stated = {name: value for name, value in goal.items() if value}
     return Description(blueprint, facts, dict(layers.widths(model, tensors)), rows, untraced, stated)
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.actornas.runs.json.JsonText;
 public final class SmallerModelFiles {
   public static final String LAYERS = "layers.json";
   private static final String LATENCY = "latency.json";
+  private static final String QUALITY = "quality.json";
 
   private SmallerModelFiles() {}
 
@@ -44,7 +46,29 @@ public final class SmallerModelFiles {
   /** The times of one call, which the caller of shrink measures after the search. */
   public record Latency(int rows, double originalMs, double ms) {}
 
-  public record Model(FinalsResult.Entrant entrant, Layers layers, Optional<Latency> latency) {}
+  /**
+   * What that caller measures on rows that have chosen nothing.
+   *
+   * @param tables those of the intervals, and of what the model has lost
+   */
+  public record Quality(
+      Map<String, Double> original, Map<String, Double> numbers, List<Table> tables) {}
+
+  public record Table(
+      String name, String title, String caption, List<String> head, List<List<String>> rows) {}
+
+  public record Model(
+      FinalsResult.Entrant entrant,
+      Layers layers,
+      Optional<Latency> latency,
+      Optional<Quality> quality) {
+    /** The reported numbers, or else those of the search. */
+    public Map<String, Double> numbers() {
+      Map<String, Double> all = new LinkedHashMap<>(entrant.numbers());
+      quality.map(Quality::numbers).ifPresent(all::putAll);
+      return all;
+    }
+  }
 
   /** Reads the models of a run, from the largest bound. Empty if it is no finished shrink. */
   public static List<Model> read(Path run) throws IOException {
@@ -53,7 +77,12 @@ public final class SmallerModelFiles {
       Path folder = run.resolve(entrant.folder());
       Optional<Layers> layers = JsonText.readFile(folder.resolve(LAYERS), Layers.class);
       if (layers.isPresent() && entrant.bracket() < layers.get().bounds().size()) {
-        models.add(new Model(entrant, layers.get(), latency(folder)));
+        models.add(
+            new Model(
+                entrant,
+                layers.get(),
+                latency(folder),
+                JsonText.readFile(folder.resolve(QUALITY), Quality.class)));
       }
     }
     return models;
@@ -67,7 +96,7 @@ public final class SmallerModelFiles {
   /** The files that {@link #read} needs, whether they exist or not. */
   public static List<Path> files(Path run) throws IOException {
     return trained(run).stream()
-        .flatMap(one -> Stream.of(LAYERS, LATENCY).map(run.resolve(one.folder())::resolve))
+        .flatMap(one -> Stream.of(LAYERS, LATENCY, QUALITY).map(run.resolve(one.folder())::resolve))
         .toList();
   }
 

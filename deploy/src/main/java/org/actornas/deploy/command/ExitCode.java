@@ -36,7 +36,10 @@ public enum ExitCode {
   CLUSTER_REJECTED(11),
   /** {@code nas submit --wait}: a user stopped the search. */
   SEARCH_STOPPED(12),
-  /** The search has ended, but no result meets its constraints. The run has the closest one. */
+  /**
+   * The search has ended, but no result meets its constraints, or the model of {@code nas shrink}
+   * is ruined. The run has the closest one.
+   */
   CONSTRAINTS_MISSED(13),
   /** The core node has another version than this command. */
   OTHER_VERSION(14),

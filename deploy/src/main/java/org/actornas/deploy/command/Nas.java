@@ -104,6 +104,9 @@ public final class Nas {
   static int execute(SearchRunner runner, PrintStream out, PrintStream err, String... arguments) {
     Map<String, Supplier<Object>> commands = commands(runner, out, err);
     String first = arguments.length == 0 ? "" : arguments[0];
+    if (first.equals(RecordsCommand.NAME)) {
+      commands.put(first, RecordsCommand::new);
+    }
     if (VERSION.contains(first)) {
       commands.clear();
     } else if (commands.containsKey(first)) {

@@ -44,7 +44,7 @@ final class ShrinkCommand implements Callable<Integer> {
   private static final ObjectMapper JSON =
       JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
   private static final List<String> BOUNDS =
-      List.of("--flops", "--parameters", "--latency", "--agreement");
+      List.of("--flops", "--parameters", "--latency", "--agreement", "--max-loss");
   private static final List<String> COUNTS =
       List.of("--latency-batch-size", "--batch-size", "--max-tokens", "--workers");
 
@@ -93,9 +93,30 @@ final class ShrinkCommand implements Callable<Integer> {
   private @Nullable Double agreement;
 
   @Option(
+      names = "--max-loss",
+      paramLabel = "POINTS",
+      description =
+          "In the place of a bound, the most that the score on --test may fall, such as 1.")
+  private @Nullable Double maxLoss;
+
+  @Option(
+      names = "--test",
+      paramLabel = "PATH",
+      description =
+          "Labelled rows, on which the original and each written file get the task's usual score.")
+  private @Nullable String test;
+
+  @Option(
+      names = "--label-field",
+      paramLabel = "NAME",
+      description =
+          "Column or field of --test that has the label (default: label, or another usual name).")
+  private @Nullable String labelField;
+
+  @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Time for all that follows the loading of the model (default: 5m).")
+      description = "Time for all but loading the model and scoring --test (default: 5m).")
   private String time = "5m";
 
   @Option(
@@ -111,6 +132,14 @@ final class ShrinkCommand implements Callable<Integer> {
 
   @Option(names = "--overwrite", description = "Replace a smaller model that --out has already.")
   private boolean overwrite;
+
+  @Option(names = "--force", description = "Write a model that is ruined or misses its goal.")
+  private boolean force;
+
+  @Option(
+      names = "--no-chat",
+      description = "Teach a chat model plain texts. It will forget how to chat.")
+  private boolean noChat;
 
   @Option(
       names = "--trust-remote-code",
@@ -139,7 +168,8 @@ final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = "--max-tokens",
       paramLabel = "N",
-      description = "Most tokens of a row (default: up to 512, or 128 for a decoder).")
+      description =
+          "Most tokens of a row (default: up to 512, 128 for a decoder, or 256 for a chat).")
   private @Nullable Long maxTokens;
 
   @Option(
@@ -220,6 +250,9 @@ final class ShrinkCommand implements Callable<Integer> {
     if (!List.of("pytorch", "onnxruntime").contains(latencyRuntime)) {
       throw wrong(
           "--latency-runtime is '%s'. It must be pytorch or onnxruntime".formatted(latencyRuntime));
+    }
+    if (test == null && (maxLoss != null || labelField != null)) {
+      throw wrong("--max-loss and --label-field need labelled rows, as in --test labelled.csv");
     }
     if (core != null && workers != null) {
       throw wrong("each node of a cluster has its own workers. Leave out --workers or --core");

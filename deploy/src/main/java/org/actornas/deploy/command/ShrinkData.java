@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.snapshots.Credentials;
 import org.actornas.search.text.FailureText;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.RawText;
 import org.actornas.text.file.TextFile;
@@ -67,11 +69,20 @@ final class ShrinkData {
       description = "Column or field that has the second text of a pair, such as a passage.")
   private @Nullable String pairField;
 
+  @Option(
+      names = "--by",
+      paramLabel = "NAME",
+      description = "Column or field of --data or --test by which to show what was lost.")
+  private @Nullable String by;
+
   String name() {
     return path.toString();
   }
 
-  /** Returns the rows under their kind: texts, pairs or pictures. */
+  /**
+   * Returns the rows under their kind: texts, pairs or pictures. Texts may come with their
+   * conversations, and with the groups that --by names.
+   */
   Map<String, List<?>> read(Consumer<String> doubts) throws CommandException {
     if (!Files.exists(path)) {
       throw new CommandException(
@@ -86,13 +97,19 @@ final class ShrinkData {
       }
       List<Path> sources = Files.isDirectory(path) ? textFiles(unignored(files)) : List.of(path);
       String first = field == null ? "text" : field;
-      return pairField == null || pairField.isEmpty()
-          ? Map.of("texts", texts(sources, first, doubts))
-          : Map.of(
-              "pairs",
-              pairs(
-                  column(sources, first, "--text-field", doubts),
-                  column(sources, pairField, "--pair-field", doubts)));
+      Map<String, List<?>> rows =
+          new HashMap<>(
+              pairField == null || pairField.isEmpty()
+                  ? texts(sources, first, doubts)
+                  : Map.of(
+                      "pairs",
+                      pairs(
+                          column(sources, first, "--text-field", doubts),
+                          column(sources, pairField, "--pair-field", doubts))));
+      if (by != null) {
+        rows.putAll(groups(sources, first, by));
+      }
+      return rows;
     } catch (CorpusException e) {
       throw new CommandException(ExitCode.CORPUS, e);
     } catch (IOException | UncheckedIOException e) {
@@ -196,14 +213,39 @@ final class ShrinkData {
     return texts;
   }
 
-  private static List<String> texts(List<Path> files, String name, Consumer<String> doubts) {
-    Sample sample = new Sample();
+  private static Map<String, List<?>> texts(
+      List<Path> files, String name, Consumer<String> doubts) {
+    Sample<String> texts = new Sample<>();
+    Sample<List<Map<String, String>>> conversations = new Sample<>();
+    BiConsumer<String, List<Turn>> add =
+        (row, turns) -> {
+          pieces(row).forEach(texts::add);
+          if (!turns.isEmpty()) {
+            conversations.add(turns.stream().map(ShrinkData::message).toList());
+          }
+        };
     for (Path file : files) {
-      var _ =
-          RawText.forEachRow(
-              file, name, "--text-field", doubts, row -> pieces(row).forEach(sample::add));
+      var _ = RawText.forEachRow(file, name, "--text-field", doubts, add);
     }
-    return sample.rows();
+    return conversations.rows().isEmpty()
+        ? Map.of("texts", texts.rows())
+        : Map.of("texts", texts.rows(), "conversations", conversations.rows());
+  }
+
+  private static Map<String, String> message(Turn turn) {
+    return Map.of("role", turn.role(), "content", turn.said());
+  }
+
+  /** Returns texts with their groups, or else why there are none: only --test may have them. */
+  private static Map<String, List<?>> groups(List<Path> files, String text, String group) {
+    try {
+      return Map.of(
+          "groups",
+          pairs(
+              column(files, text, "--text-field", _ -> {}), column(files, group, "--by", _ -> {})));
+    } catch (CorpusException | CommandException e) {
+      return Map.of("without_groups", List.of(String.valueOf(e.getMessage())));
+    }
   }
 
   /** Cuts a long row between words. A blank row has no piece. */
@@ -225,13 +267,13 @@ final class ShrinkData {
   private static List<String> column(
       List<Path> files, String name, String option, Consumer<String> doubts)
       throws CommandException {
-    Sample sample = new Sample();
+    Sample<String> sample = new Sample<>();
     for (Path file : files) {
       if (!RawText.forEachRow(
-          file, name, option, doubts, row -> sample.add(pieces(row).findFirst().orElse("")))) {
+          file, name, option, doubts, (row, _) -> sample.add(pieces(row).findFirst().orElse("")))) {
         throw new CommandException(
             ExitCode.CORPUS,
-            "%s has plain text. --pair-field needs a table or JSON lines with both fields"
+            "%s has plain text. --pair-field and --by need a table or JSON lines with both fields"
                 .formatted(file));
       }
     }
@@ -239,13 +281,13 @@ final class ShrinkData {
   }
 
   /** A uniform sample in the order of the file. Equally many rows give the same places. */
-  private static final class Sample {
+  private static final class Sample<T> {
     private final Random random = new Random(0);
     private final List<Long> places = new ArrayList<>();
-    private final Map<Long, String> rows = new TreeMap<>();
+    private final Map<Long, T> rows = new TreeMap<>();
     private long seen;
 
-    void add(String row) {
+    void add(T row) {
       if (seen < MOST_ROWS) {
         places.add(seen);
         rows.put(seen, row);
@@ -259,7 +301,7 @@ final class ShrinkData {
       seen++;
     }
 
-    List<String> rows() {
+    List<T> rows() {
       return List.copyOf(rows.values());
     }
   }

@@ -49,6 +49,22 @@ class ShrinkDataTest {
   }
 
   @Test
+  void conversations_keep_their_messages_and_rows_their_groups() throws Exception {
+    Path chats = file("chats.jsonl", "{\"prompt\":\"a\\nUser: b\",\"response\":\"c\"}");
+    Path rows = file("rows.csv", "text,language\nhola,es\nhello,en\n");
+
+    assertThat(read(chats).get("conversations"))
+        .isEqualTo(
+            List.of(
+                List.of(
+                    Map.of("role", "user", "content", "a\nUser: b"),
+                    Map.of("role", "assistant", "content", "c"))));
+    assertThat(read(rows, "--by=language").get("groups"))
+        .isEqualTo(List.of(List.of("hola", "es"), List.of("hello", "en")));
+    assertThat(read(rows, "--by=topic").toString()).contains("without a column 'topic'");
+  }
+
+  @Test
   void credentials_and_ignored_files_are_no_rows_unless_git_ignores_all() throws Exception {
     file("rows.txt", "a row");
     file("prod.env", "A=b");

@@ -40,9 +40,28 @@ final class ShrinkTables {
         numbers(models, wanted(models) + SupernetWinner.keptWeights(finals))
             .with(qualityByCost(models));
     ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
-    return dropped.rows().isEmpty()
-        ? List.of(numbers, widths(models))
-        : List.of(numbers, widths(models), dropped);
+    return Stream.of(
+            Stream.of(numbers),
+            models.stream().flatMap(model -> quality(model, models.size() > 1)),
+            Stream.of(widths(models)),
+            Stream.of(dropped).filter(table -> !table.rows().isEmpty()))
+        .flatMap(tables -> tables)
+        .toList();
+  }
+
+  private static Stream<ResultTable> quality(Model model, boolean hasOthers) {
+    String number = hasOthers ? "-" + (model.entrant().bracket() + 1) : "";
+    String which = hasOthers ? ", " + title(model) : "";
+    return model.quality().stream()
+        .flatMap(quality -> quality.tables().stream())
+        .map(
+            one ->
+                new ResultTable(
+                    one.name() + number,
+                    one.title() + which,
+                    one.caption(),
+                    one.head(),
+                    one.rows()));
   }
 
   private static String wanted(List<Model> models) {
@@ -76,7 +95,7 @@ final class ShrinkTables {
             .orElse(FLOPS);
     List<Dot> smaller = new ArrayList<>();
     for (Model model : models) {
-      Map<String, Double> numbers = model.entrant().numbers();
+      Map<String, Double> numbers = model.numbers();
       Double share =
           model
               .latency()
@@ -132,7 +151,8 @@ final class ShrinkTables {
   private static ResultTable numbers(List<Model> models, String note) {
     Optional<Latency> timed =
         models.stream().flatMap(model -> model.latency().stream()).findFirst();
-    Map<String, Double> given = models.get(0).layers().original().numbers();
+    Map<String, Double> given = new LinkedHashMap<>(models.get(0).layers().original().numbers());
+    models.forEach(model -> model.quality().ifPresent(own -> given.putAll(own.original())));
     Map<String, Double> original =
         withCosts(
             given,
@@ -146,7 +166,7 @@ final class ShrinkTables {
       table.add(
           title(model) + ", " + (entrant.name().isEmpty() ? "searched" : entrant.name()),
           withCosts(
-              entrant.numbers(),
+              model.numbers(),
               model.layers().flops(),
               model.layers().parameters(),
               model.latency().map(Latency::ms)),

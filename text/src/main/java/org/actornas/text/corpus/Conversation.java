@@ -92,7 +92,8 @@ public final class Conversation {
    * @param doubts learns of each field whose words the text lacks, and of each unknown role
    * @throws IllegalArgumentException if a message or a field has the wrong form
    */
-  static Optional<String> of(JsonNode record, Reading reading, Consumer<String> doubts) {
+  static Optional<String> of(
+      JsonNode record, Reading reading, Consumer<String> doubts, Consumer<List<Turn>> messages) {
     boolean readsAll = reading.readsAllConversations();
     List<JsonNode> lists =
         Stream.concat(
@@ -124,6 +125,7 @@ public final class Conversation {
                   doubts.accept(
                       "the role '%.40s' becomes a speaker of its own, which a chat never uses. The usual roles are system, user, assistant and tool."
                           .formatted(turn.role())));
+      messages.accept(turns);
       return Optional.of(turns.stream().map(Turn::line).collect(Collectors.joining()));
     } else if (lists.isEmpty()) {
       return Optional.of(ofPair(record));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.chat.Turns;
 
 /**
@@ -47,6 +48,7 @@ final class JsonRecords implements Records {
   private final String option;
   private final boolean readsMessages;
   private final Consumer<String> doubtful;
+  private Consumer<List<Turn>> messages = _ -> {};
   private int recordLine;
   private boolean hasConversations;
 
@@ -131,7 +133,9 @@ final class JsonRecords implements Records {
   }
 
   @Override
-  public void read(Reader characters, Consumer<String> texts) throws IOException {
+  public void read(Reader characters, Consumer<String> texts, Consumer<List<Turn>> messages)
+      throws IOException {
+    this.messages = messages;
     try (JsonParser json = factory().createParser(characters)) {
       try {
         records(
@@ -213,7 +217,7 @@ final class JsonRecords implements Records {
     }
     if (text == null || (text.isEmpty() && reading.readsAllConversations())) {
       try {
-        Optional<String> said = Conversation.of(conversation, reading, doubtful);
+        Optional<String> said = Conversation.of(conversation, reading, doubtful, messages);
         hasConversations |= !said.orElse("").isEmpty();
         text = said.orElse(isEmpty ? "" : text);
       } catch (IllegalArgumentException e) {

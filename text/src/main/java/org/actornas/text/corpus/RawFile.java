@@ -7,10 +7,14 @@ import java.io.PrintWriter;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.document.Documents;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
@@ -91,19 +95,25 @@ final class RawFile {
 
   /** Passes each record of a file to {@code rows}, or else each line. Returns true for records. */
   static boolean forEachRow(
-      Path file, Reading reading, Consumer<String> doubts, Consumer<String> rows)
+      Path file, Reading reading, Consumer<String> doubts, BiConsumer<String, List<Turn>> rows)
       throws IOException {
     try (BufferedReader characters = TextFile.open(file, false, false)) {
       String start = TextFile.beginning(characters);
       Optional<Records> records = records(file, start, true, reading, doubts);
       if (records.isPresent()) {
-        records.get().read(characters, rows);
+        List<Turn> messages = new ArrayList<>();
+        Consumer<String> texts =
+            text -> {
+              rows.accept(text, List.copyOf(messages));
+              messages.clear();
+            };
+        records.get().read(characters, texts, messages::addAll);
         return true;
       }
       Misreadings.of(file.toString(), start, false, reading, Text.FIELD_OPTION)
           .ifPresent(reading::reject);
       for (String line; (line = characters.readLine()) != null; ) {
-        rows.accept(line);
+        rows.accept(line, List.of());
       }
       return false;
     }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.runs.TextFiles;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.document.Documents;
 import org.actornas.text.document.Passages;
 import org.actornas.text.subword.Subwords;
@@ -106,7 +108,8 @@ public final class RawText {
   }
 
   /**
-   * Passes the records of a table or of JSON, or the lines of another file, to {@code rows}.
+   * Passes the records of a table or of JSON, or the lines of another file, to {@code rows}. The
+   * text of a conversation comes with its messages.
    *
    * @param field the column or the field that has the text
    * @param option the option that names the field, for advice
@@ -114,7 +117,11 @@ public final class RawText {
    * @throws CorpusException if the text cannot be read or decoded
    */
   public static boolean forEachRow(
-      Path path, String field, String option, Consumer<String> doubts, Consumer<String> rows) {
+      Path path,
+      String field,
+      String option,
+      Consumer<String> doubts,
+      BiConsumer<String, List<Turn>> rows) {
     Reading reading = new Reading(0, Reading.Tokens.SUBWORDS, field);
     Consumer<String> advised = doubt -> doubts.accept(doubt.replace(Text.FIELD_OPTION, option));
     requireExists(path);

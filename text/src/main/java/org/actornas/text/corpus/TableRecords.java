@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.file.Table;
 
 /**
@@ -149,7 +150,8 @@ record TableRecords(Source source, Table table, int column) implements Records {
   }
 
   @Override
-  public void read(Reader characters, Consumer<String> texts) throws IOException {
+  public void read(Reader characters, Consumer<String> texts, Consumer<List<Turn>> messages)
+      throws IOException {
     String name = source.name();
     int needed = hasConversations() ? table.columns().size() : column + 1;
     Table fitted =
@@ -164,7 +166,8 @@ record TableRecords(Source source, Table table, int column) implements Records {
           needed,
           row ->
               texts.accept(
-                  Conversation.of(fields(table, row), source.reading(), doubtful).orElseThrow()));
+                  Conversation.of(fields(table, row), source.reading(), doubtful, messages)
+                      .orElseThrow()));
       return;
     }
     String title = table.columns().get(column);

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -173,12 +174,19 @@ public final class Table {
    */
   public void read(String name, Reader characters, int needed, Consumer<List<String>> rows)
       throws IOException {
+    readNumbered(name, characters, needed, (_, cells) -> rows.accept(cells));
+  }
+
+  /** Like {@link #read}, with the line at which each row begins. */
+  public void readNumbered(
+      String name, Reader characters, int needed, BiConsumer<Long, List<String>> rows)
+      throws IOException {
     try {
       for (CsvRecord row :
           parser(separator, quote).trimWhitespacesAroundQuotes(isSpaced).ofCsvRecord(characters)) {
         if (row.getStartingLineNumber() > header.getStartingLineNumber()
             && (columns.size() == 1 || hasData(row))) {
-          rows.accept(cells(name, row, needed));
+          rows.accept(row.getStartingLineNumber(), cells(name, row, needed));
         }
       }
     } catch (UncheckedIOException e) {

@@ -1,0 +1,52 @@
+"""Scores a decoder by its perplexity, on passages of joined texts or on conversations."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import torch
+from torch.nn import functional as F
+
+from ..errors import DataError
+from ..libraries import decoders
+from ..libraries.library import Head
+from ..report import scores
+from ..report.scores import Score
+from ..request import Fields
+from .records import File, Record
+from .task import Example, Runner, Scored, Task, text_field
+
+
+class Perplexity(Task):
+    """An example is a passage, so its record is only that of the file's first row.
+
+    Attributes:
+        texts: those of the file.
+    """
+
+    is_relative = True
+
+    def __init__(self, head: Head, file: File, given: Fields) -> None:
+        super().__init__(head)
+        tokenizer, self.texts = head.tokenizer(), []
+        if field := file.find(["messages"]):
+            chats = [(record, record.value(field)) for record in file.records]
+            rows = decoders.chats(tokenizer, head.tokens, [messages for _, messages in chats], distinct=False)
+            records = [record for record, _ in chats]
+        else:
+            field = text_field(file, given) if file.has_fields else "text"
+            self.texts = [text for record in file.records if (text := record.text(field).strip())]
+            rows = decoders.passages(tokenizer, head.tokens, self.texts) if self.texts else []
+            records = [Record(file.name, 0, {})] * len(rows)
+        if not rows:
+            raise DataError(f"{file.name} is shorter than one row of the model. Give it a few pages of text.")
+        self.examples = [Example(one, (tokenizer.decode(row),), row.tolist()) for one, row in zip(records, rows)]
+
+    def scored(self, examples: Sequence[Example], runner: Runner) -> Scored:
+        rows, losses = [one.label for one in examples], torch.zeros(len(examples))
+        for place, (logits, *_) in runner.of_tokens({"input_ids": rows}, 0):
+            losses[place] = F.cross_entropy(
+                logits[:-1], torch.tensor(rows[place][1:], dtype=torch.int64), reduction="sum"
+            )
+        loss = scores.mean(losses, torch.tensor([len(row) - 1 for row in rows]))
+        return Scored({"perplexity": Score(lambda weights: loss.of(weights).exp(), len(rows))})
