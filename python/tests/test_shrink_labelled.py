@@ -1,5 +1,6 @@
 """The usual score of each task on a labelled file, beside that of other scorers, and the search for a largest loss."""
 
+import copy
 import csv
 import json
 import math
@@ -12,6 +13,8 @@ import torch
 import transformers
 from actornas._shrink import steps
 from actornas._shrink.errors import DataError
+from actornas._shrink.labelled.records import Record
+from actornas._shrink.labelled.scoring import without_tested
 from actornas._shrink.request import Request
 from PIL import Image
 from scipy import stats
@@ -91,6 +94,38 @@ class ScoreTest(SearchCase):
         task = self.scoring(model, self.lines({"text": TESTED[n], "label": n} for n in (1, 2, 3))).task
 
         self.assertEqual([one.label for one in task.examples], [0, 1, 2])
+        stray = self.lines({"text": TESTED[n], "label": n} for n in (1, 0))
+        self.assertRaisesRegex(DataError, "line 2: the label 0", self.scoring, model, stray)
+
+    def test_a_constant_answer_keeps_nothing_of_a_score_on_a_rare_class(self):
+        model = centred(tiny.bert(CLASSIFIER))
+        model.classifier.bias.data[0] += logits(model, TESTED).diff().quantile(0.92)
+        labels = logits(model, TESTED).argmax(1).tolist()
+        scoring = self.scoring(model, self.lines({"text": t, "label": n} for t, n in zip(TESTED, labels)))
+        constant = copy.deepcopy(model)
+        constant.classifier.bias.data[0] = 1000
+
+        compared = scoring.compared(constant)
+
+        self.assertGreater(compared.own.main.value(), 0.9)
+        self.assertAlmostEqual(compared.kept(), 0, 4)
+
+    def test_a_file_of_pairs_is_read_so_with_any_form_of_data(self):
+        name = self.lines({"premise": text, "hypothesis": "w1", "label": 0} for text in TESTED)
+
+        scoring = self.scoring(tiny.bert(CLASSIFIER), name, dict(tokens(tiny.TEXTS)), collate=None)
+
+        self.assertEqual(scoring.title, "test.jsonl (premise, hypothesis, label)")
+        self.assertEqual(scoring.compared(None).own.main.rows, 400)
+
+    def test_a_cell_may_have_what_pandas_writes_for_a_list(self):
+        for cell, expected in {
+            "[0 2]": ["0", "2"],
+            "['a b' 'c']": ["a b", "c"],
+            "a; b": ["a", "b"],
+            "{'text': array(['w4'], dtype=object)}": [{"text": ["w4"]}],
+        }.items():
+            self.assertEqual(Record("", 1, {"cell": cell}).items("cell"), expected)
 
     def test_several_labels_are_names_or_flags(self):
         model = centred(tiny.bert(CLASSIFIER, id2label=NAMES, problem_type="multi_label_classification"))
@@ -174,6 +209,8 @@ class ScoreTest(SearchCase):
         perplexity = self.scores(model, "test.txt")["perplexity"]
 
         self.assertAlmostEqual(math.log(perplexity), model(ids, labels=ids).loss.item(), 4)
+        shifted, fresh = list(ids.flatten()[2:162].view(10, 16)), list(torch.randint(1000, (5, 16)))
+        self.assertEqual(without_tested(shifted + fresh, self.scoring(model, "test.txt").task), fresh)
 
     def test_pictures_have_the_class_of_their_subfolder(self):
         model, _ = tiny.resnet()
@@ -230,8 +267,8 @@ class LargestLossTest(CommandCase):
         self.assertIn("score-by-group", [table["name"] for table in quality["tables"]])
         restored = actornas.restore(run, CLASSIFIER.from_pretrained(self.home / "given"))
         self.assertEqual(logits(restored, [TESTED[row] for row in rows]).argmax(1).tolist(), found)
-        written = "".join(file.read_text() for file in (self.home / "small").glob("[Rs]*.*"))
-        self.assertFalse(any(text in written for text in [*TESTED, *tiny.TEXTS]))
+        written = b"".join(file.read_bytes() for file in (self.home / "small").rglob("*") if file.is_file())
+        self.assertFalse(any(text.encode() in written for text in [*TESTED, *tiny.TEXTS]))
 
     def test_a_ruined_model_is_written_only_by_force(self):
         line = "given --data texts.txt --test test.csv --flops 0.02 --time 25s --out small"
@@ -240,5 +277,6 @@ class LargestLossTest(CommandCase):
 
         self.assertIn("is ruined", message)
         self.assertFalse((self.home / "small").exists())
-        self.shrink(f"{line} {message.rpartition('add ')[2]}")
+        printed = self.shrink(f"{line} {message.rpartition('add ')[2]}")
+        self.assertRegex(" ".join(printed.split()), r"400 rows of test.csv \(text, label\). It has the agreement 0\.")
         self.assertIn("**Warning.**", (self.home / "small/README.md").read_text())

@@ -66,6 +66,11 @@ class AgreementTest(unittest.TestCase):
             with self.subTest(kind):
                 self.assertLess(answers(kind, constant, self.original).agreement().value(), 0.5)
 
+    def test_a_constant_channel_does_not_decide_the_agreement_of_values(self):
+        for channels in 4, 64:
+            original = torch.randn(200, channels).index_fill(1, torch.tensor(0), 0)
+            self.assertGreater(answers("values", original + 0.01, original).agreement().value(), 0.999)
+
     def test_batches_give_the_number_of_all_rows(self):
         for kind in "logits", "values", "directions":
             parts = [answers(kind, *pair) for pair in zip(self.own.split(7), self.original.split(7))]

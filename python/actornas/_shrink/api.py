@@ -130,6 +130,10 @@ def shrink(
     measure, bounds = bounds_of(shares, bool(least) + (max_loss is not None), takes_amounts=True)
     labelled = test if isinstance(test, (str, os.PathLike)) else None
     check_loss(max_loss, labelled)
+    if by is not None and not (labelled if isinstance(by, str) else callable(by) and isinstance(train, list)):
+        raise ConfigurationError(
+            f"by is {by!r:.80}. It must be a column of a labelled file, or a function of a row if train is a list."
+        )
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}

@@ -108,7 +108,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         max_loss=options["max_loss"],
         labelled=options["test"],
         fields=Fields(options["text_field"], options["pair_field"], options["label_field"], options["by"]),
-        by=_groups(options),
+        by=_groups(options, published),
         processor=published.processor,
         tokens=options["max_tokens"],
         keys=keys,
@@ -271,12 +271,16 @@ def _of_decoder(options: Mapping[str, Any], published: Published, texts: list[st
     return published.arranged(decoders.distinct_texts(texts)) if texts else [], given
 
 
-def _groups(options: Mapping[str, Any]) -> Callable[[Row], object] | None:
+def _groups(options: Mapping[str, Any], published: Published) -> Callable[[Row], object] | None:
     """Returns the column that --by names, for a row of the data."""
+    if options["by"] and published.is_decoder:
+        if not options["test"]:
+            raise DataError("The rows of a decoder have no columns. --by needs conversations in --test.")
+        return None
     if options["by"] and "groups" not in options and not options["test"]:
         raise DataError(options.get("without_groups", ["--by needs a table or JSON lines."])[0])
     groups = dict(options.get("groups", ()))
-    return (lambda row: groups.get(row if isinstance(row, str) else row[0])) if groups else None
+    return (lambda row: groups.get(row if isinstance(row, str) else "\n".join(row))) if groups else None
 
 
 def _stop_with_nas() -> None:

@@ -85,7 +85,7 @@ def split(request: Request) -> tuple[Original, Scoring | None]:
     library = libraries.of(request.model)
     request = library.with_defaults(request) if library else request
     data, task = without_repeats(request.data), task_of(request, request.head) if request.labelled else None
-    data = data | {"train": without_tested(data["train"], task)} if task else data
+    data = {name: without_tested(rows, task) for name, rows in data.items()} if task else data
     original = Original(dataclasses.replace(request, data=data))
     original.check()
     remarks.warn_of_few_rows(original)

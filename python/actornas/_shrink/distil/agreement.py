@@ -28,7 +28,7 @@ from .distance import (
     two_classes,
 )
 
-_USUAL = 2 / 3
+_USUAL, _CONSTANT, _CHANNELS_WITH_UNITS = 2 / 3, 1e-10, 16
 # Of an output for each token or pixel, a batch keeps a sample with about so many numbers.
 _KEPT_NUMBERS, _LEAST_KEPT = 1 << 18, 64
 
@@ -84,6 +84,12 @@ class Answers:
     def count(self) -> int:
         return len(self.distances)
 
+    @property
+    def is_constant(self) -> bool:
+        """Whether the original gives one answer in several places."""
+        answers = self.original > 0 if self.output.kind == LABELS else self.original
+        return len(answers) > 1 and bool((answers == answers[0]).all())
+
     def counts(self) -> Counts | None:
         """Returns the answers by class, if the agreement is a mean over classes."""
         if self.output.kind == LABELS:
@@ -110,6 +116,8 @@ class Answers:
         if self.output.kind == LABELS:
             totals = self._rare_answers().sums()[0]
             return float((2 * totals / (totals + len(self.own)))[totals > 0].mean().nan_to_num(0))
+        if self.output.has_words:
+            return min(0.5, float(self.original.bincount().max()) / len(self.original))
         return 1 / max(2, int(counts.sums()[0].count_nonzero())) if (counts := self.counts()) else 0
 
     def _rare_answers(self) -> Counts:
@@ -119,12 +127,13 @@ class Answers:
         return Counts.of_labels(original ^ is_usual, own ^ is_usual, self.rows, self.count)
 
     def _explained_variance(self) -> Score:
-        """Returns R², as the mean over the channels. A channel that hardly varies counts by its size."""
-        centred = self.original - self.original.mean(0)
-        variances = centred.square().mean(0)
-        least = 1e-8 * self.original.square().mean(0) + 1e-30
-        errors = ((self.own - self.original).square() / torch.maximum(variances, least)).mean(1)
-        spreads = torch.where(variances > least, centred.square() / variances, 1).mean(1)
+        """Returns R². A few channels may have different units, so each of them counts alike."""
+        squares = (self.original - self.original.mean(0)).square()
+        variances, sizes = squares.mean(0), self.original.square().mean(0)
+        pooled = torch.maximum(variances.mean(), _CONSTANT * sizes.mean()) + 1e-30
+        has_unit = (variances > _CONSTANT * sizes) & (len(variances) <= _CHANNELS_WITH_UNITS)
+        units = torch.where(has_unit, variances, pooled)
+        errors, spreads = ((self.own - self.original).square() / units).mean(1), (squares / units).mean(1) + 1e-12
         share = scores.mean(scores.summed(errors, self.rows, self.count), scores.summed(spreads, self.rows, self.count))
         return Score(lambda weights: 1 - share.of(weights), self.count)
 

@@ -50,8 +50,8 @@ class Output:
 
     @property
     def has_words(self) -> bool:
-        """Whether it has so many classes that most occur once or never."""
-        return self.kind == TOKENS or (self.kind == LOGITS and self.channels > _SOFTENED_CLASSES)
+        """Whether its classes are tokens, of which most occur once or never."""
+        return self.kind == TOKENS or (self.kind == LOGITS and self.has_tokens and self.channels > _SOFTENED_CLASSES)
 
     @property
     def has_vectors(self) -> bool:

@@ -23,7 +23,7 @@ class Classes(Task):
     def __init__(self, head: Head, file: File, given: Fields, has_pairs: bool) -> None:
         super().__init__(head)
         inputs, field = inputs_in(file, given, has_pairs), label_field(file, given)
-        names = Names(head.classes, [record.value(field) for record in file.records], head.aliases)
+        names = Names(head.classes, head.aliases)
         self.examples = [
             Example(record, own, names.place(record.value(field), record)) for record, own in zip(file.records, inputs)
         ]
@@ -36,8 +36,7 @@ class Classes(Task):
         return Scored({"accuracy": accuracy, "f1": counts.macro_f1()}, counts, self.head.classes)
 
     def chance(self, examples: Sequence[Example]) -> float:
-        most = collections.Counter(one.label for one in examples).most_common(1)[0][1] / len(examples)
-        return min(most, 1.1 / len(self.head.classes)) if len(self.head.classes) < 10 else 0.1
+        return max(collections.Counter(one.label for one in examples).values()) / len(examples)
 
 
 class Pictures(Classes):
@@ -53,7 +52,7 @@ class Pictures(Classes):
         if not files:
             raise DataError(f"{folder} has no pictures in subfolders. It needs one for each class, with its name.")
         labels = [Path(file).relative_to(folder.absolute()).parts[0] for file in files]
-        names = Names(head.classes, labels, head.aliases)
+        names = Names(head.classes, head.aliases)
         records = [_Folder(str(folder / label), 0, {"class": label}) for label in labels]
         self.examples = [
             Example(one, (file,), names.place(one.value("class"), one)) for one, file in zip(records, files)
@@ -76,7 +75,7 @@ class Labels(Task):
         else:
             lists = [record.items(label_field(file, given)) for record in file.records]
         are_flags = all(len(own) == len(columns) and {*map(number_in, own)} <= {0, 1} for own in lists)
-        names = Names(head.classes, [label for own in lists for label in own])
+        names = Names(head.classes)
 
         def places(record: Record, own: list[float]) -> list[int]:
             if are_flags:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Sequence
 
 import torch
@@ -16,12 +17,14 @@ from ..request import Fields
 from .records import File, Record
 from .task import Example, Runner, Scored, Task, text_field
 
+_PIECE = 12
+
 
 class Perplexity(Task):
-    """An example is a passage, so its record is only that of the file's first row.
+    """An example is a conversation, or a passage, which has no line of the file.
 
     Attributes:
-        texts: those of the file.
+        texts: those of the file, unless it has conversations.
     """
 
     is_relative = True
@@ -41,6 +44,20 @@ class Perplexity(Task):
         if not rows:
             raise DataError(f"{file.name} is shorter than one row of the model. Give it a few pages of text.")
         self.examples = [Example(one, (tokenizer.decode(row),), row.tolist()) for one, row in zip(records, rows)]
+
+    def contains(self, tokens: list[int]) -> bool:
+        """Passages begin at any token, so most of their pieces must occur. Conversations may share a long prompt."""
+        if not self.texts:
+            return tuple(tokens) in self._known
+        pieces = [tuple(tokens[start : start + _PIECE]) for start in range(0, len(tokens) - _PIECE + 1, _PIECE)]
+        return 2 * sum(piece in self._known for piece in pieces) >= max(1, len(pieces))
+
+    @functools.cached_property
+    def _known(self) -> set[tuple[int, ...]]:
+        if not self.texts:
+            return {tuple(one.label) for one in self.examples}
+        ids = [token for one in self.examples for token in one.label]
+        return {tuple(ids[start : start + _PIECE]) for start in range(len(ids) - _PIECE + 1)}
 
     def scored(self, examples: Sequence[Example], runner: Runner) -> Scored:
         rows, losses = [one.label for one in examples], torch.zeros(len(examples))

@@ -68,7 +68,9 @@ class Questions(Task):
 
 def _answers(record: Record, name: str) -> list[str]:
     """The hub has an object of lists, and SQuAD a list of objects."""
-    value = record.value(name)
+    value = record.parsed(name)
+    if isinstance(value, list) and not all(isinstance(one, (str, dict)) for one in value):
+        value = record.value(name)  # an answer such as "[1]"
     value = value.get("text", value) if isinstance(value, dict) else value
     found = [
         one.get("text") if isinstance(one, dict) else one for one in (value if isinstance(value, list) else [value])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import importlib
+import statistics
 from collections.abc import Sequence
 
 import torch
@@ -31,7 +32,7 @@ def of(head: Head, file: File, given: Fields, has_pairs: bool) -> Task:
     labels = [record.number(label_field(file, given)) for record in file.records]
     queries = {record.text(text_field(file, given)) for record in file.records}
     are_relevances = all(label.is_integer() and label >= 0 for label in labels)
-    is_ranking = are_relevances and (2 * len(queries) <= len(labels) or len({*labels}) == 1)
+    is_ranking = are_relevances and (3 * len(queries) <= 2 * len(labels) or len({*labels}) == 1)
     return Ranking(head, file, given) if is_ranking else Correlation(head, file, given, True)
 
 
@@ -69,7 +70,8 @@ class Ranking(Task):
         found: dict[str, Example] = {}
         for record in file.records:
             own = found.setdefault(record.text(query), Example(record, (record.text(query),), {})).label
-            own.update(dict.fromkeys(_passages(record, "negative") if "negative" in record.fields else (), 0))
+            negatives = (name for name, value in record.fields.items() if "negative" in name and value)
+            own.update(dict.fromkeys((text for name in negatives for text in _passages(record, name)), 0))
             own.update(dict.fromkeys(_passages(record, passage), record.number(label) if label else 1))
         self._passages = list(dict.fromkeys(text for one in found.values() for text in one.label))
         self.examples = [one for one in found.values() if any(one.label.values())]
@@ -91,6 +93,14 @@ class Ranking(Task):
         means = (scores.mean(torch.tensor(values), answers=len(examples)) for values in (gains, ranks))
         return Scored(dict(zip(("ndcg", "mrr"), means)))
 
+    def chance(self, examples: Sequence[Example]) -> float:
+        """Equal scores stand for any order. Among all passages of a file, that finds hardly any."""
+        if self.head.task == VECTORS:
+            return 0
+        ndcg = importlib.import_module("sklearn.metrics").ndcg_score
+        rows = ([*one.label.values()] for one in examples)
+        return statistics.fmean(ndcg([own], [[0] * len(own)], k=_RANKS) if own[1:] else 1 for own in rows)
+
     def _ranked(self, examples: Sequence[Example], runner: Runner) -> tuple[list[list[str]], Sequence[torch.Tensor]]:
         """Returns the passages of each query, and their scores."""
         if self.head.task != VECTORS:
@@ -104,5 +114,5 @@ class Ranking(Task):
 
 
 def _passages(record: Record, name: str) -> list[str]:
-    values = value if isinstance(value := record.value(name), list) else [value]
+    values = value if isinstance(value := record.parsed(name), list) else [record.value(name)]
     return [dataclasses.replace(record, fields={name: one}).text(name) for one in values]

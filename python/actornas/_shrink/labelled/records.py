@@ -15,12 +15,13 @@ from typing import Any
 from ..._client.launcher import call
 from ..errors import DataError
 
-TEXTS = "text", "sentence", "sentence1", "sentence_a", "text1", "question", "query", "premise", "anchor"
-PAIRS = (
-    *("text_pair", "sentence2", "sentence_b", "text2", "context", "passage", "document", "hypothesis", "positive"),
-    *("answer", "sentence"),
+TEXTS = (
+    *("text", "question", "query", "sentence", "sentence1", "question1", "sentence_a", "text1", "premise", "anchor"),
 )
-LABELS = "label", "labels", "score", "relevance", "similarity_score", "class", "target"
+# A file with one of the first names has pairs. The others may also be notes beside single texts.
+SURE_PAIRS = "text_pair", "sentence2", "question2", "sentence_b", "text2", "hypothesis", "passage", "positive"
+PAIRS = *SURE_PAIRS, "context", "document", "positives", "answer", "sentence"
+LABELS = "label", "labels", "score", "relevance", "similarity_score", "is_duplicate", "class", "target"
 _SHOWN = 12
 
 
@@ -52,12 +53,24 @@ class Record:
 
     def items(self, name: str, separator: str = r"\s*[,;|]\s*") -> list[Any]:
         """Returns a list, which a table has in a cell."""
-        if isinstance(found := self.value(name), str):
-            with contextlib.suppress(ValueError, SyntaxError):
-                if isinstance(listed := ast.literal_eval(found.strip()), list):
-                    return listed
+        if isinstance(found := self.parsed(name), str):
+            if bracketed := re.fullmatch(r"\s*\[([\d.\s]*)\]\s*", found):  # as NumPy prints an array
+                return bracketed[1].split()
             return [item for item in re.split(separator, found.strip()) if item]
         return found if isinstance(found, list) else [found]
+
+    def parsed(self, name: str) -> Any:
+        """Returns a value, or the list or the dict that pandas has written into its cell."""
+        if isinstance(found := self.value(name), str) and found.lstrip().startswith(("[", "{")):
+            plain = re.sub(r"array\((\[.*?\])(,\s*dtype=\w+)?\)", r"\1", found.strip(), flags=re.DOTALL)
+            if re.fullmatch(r"\[(\s*('[^']*'|\"[^\"]*\"))+\s*\]", plain):  # NumPy writes no commas
+                plain = re.sub(r"('[^']*'|\"[^\"]*\")", r"\1,", plain)
+            with contextlib.suppress(ValueError, SyntaxError, TypeError):
+                if isinstance(own := ast.literal_eval(plain), dict) or (
+                    isinstance(own, list) and found.strip()[-1] == "]"
+                ):
+                    return own
+        return found
 
 
 def number_in(value: object) -> float | None:
@@ -71,11 +84,16 @@ def number_in(value: object) -> float | None:
 
 @dataclasses.dataclass(frozen=True)
 class File:
-    """The rows of a table or of JSON. Any other file has a row with a `text` for each line."""
+    """The rows of a table or of JSON. Any other file has a row with a `text` for each line.
+
+    Attributes:
+        used: the fields that have been asked for.
+    """
 
     name: str
     records: list[Record]
     has_fields: bool
+    used: dict[str, None] = dataclasses.field(default_factory=dict)
 
     @staticmethod
     def read(path: str | os.PathLike[str], has_lines: bool = False) -> File:
@@ -100,6 +118,7 @@ class File:
 
     def field(self, usual: Sequence[str | None], what: str, option: str, other_than: str | None = None) -> str:
         if (found := self.find(usual, other_than)) and self.has_fields:
+            self.used[found] = None
             return found
         has = f"Its first row has {listed([*self.records[0].fields])}" if self.has_fields else "It has plain lines"
         raise DataError(
@@ -141,25 +160,25 @@ def _of_json(rows: list[Any]) -> Iterator[tuple[int, dict[str, Any]]]:
 
 
 class Names:
-    """The classes of a model. A label is the name of one, or its number."""
+    """The classes of a model. A label is the name of one, or its number, unless the names are other numbers."""
 
-    def __init__(self, names: Sequence[str], labels: Sequence[object], aliases: Sequence[str] = ()) -> None:
-        """A model may have numbers as its names, such as the stars from 1 to 5. Then `labels` show what is meant."""
+    def __init__(self, names: Sequence[str], aliases: Sequence[str] = ()) -> None:
         self.names = names
         known = [*enumerate(aliases), *((place, name.split(",")[0]) for place, name in enumerate(names))]
         self._places = {_plain(name): place for place, name in [*known, *enumerate(names)]}
-        if not all(_plain(label) in self._places for label in labels):
-            self._places |= {str(place): place for place in range(len(names))}
+        self._has_numbers = not any(name.isdecimal() for name in self._places)
 
     def place(self, label: object, record: Record) -> int:
-        if (found := self._places.get(_plain(label))) is None:
-            raise record.fault(
-                f"the label {label!r:.40} is unknown. It must be one of the model's classes ({listed(self.names)}), "
-                f"or its number from 0 to {len(self.names) - 1}."
-            )
-        return found
+        if (found := self._places.get(_plain(label))) is not None:
+            return found
+        if self._has_numbers and (number := number_in(label)) in range(len(self.names)):
+            return int(number or 0)
+        numbers = f", or its number from 0 to {len(self.names) - 1}" * self._has_numbers
+        raise record.fault(
+            f"the label {label!r:.40} is unknown. It must be a class of the model ({listed(self.names)}){numbers}."
+        )
 
 
 def _plain(label: object) -> str:
-    number = number_in(label)
-    return str(label).strip().casefold().replace("_", " ") if number is None else f"{number:g}"
+    """A table may have 1.0 for 1."""
+    return re.sub(r"^(\d+)[.,]0*$", r"\1", str(label).strip().casefold().replace("_", " "))

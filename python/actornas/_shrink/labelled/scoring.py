@@ -22,18 +22,18 @@ from ..libraries import library
 from ..libraries.library import Head
 from ..report.scores import Estimate
 from ..request import Request
-from ..split.data import plain, texts_in, widened
+from ..split.data import texts_in, widened
 from ..trace.original import Original, call_with
-from . import rankings
+from . import rankings, tags
 from .classes import Classes, Labels, Pictures
 from .perplexity import Perplexity
 from .questions import Questions
-from .records import File, listed
-from .tags import Tags
-from .task import Example, Runner, Scored, Task
+from .records import PAIRS, SURE_PAIRS, TEXTS, File, listed
+from .task import Example, Runner, Scored, Task, key_of
 
 # For a loss of one point, the choice needs so many rows. With fewer than the second number, its error is as large.
 _LEAST_ROWS, _ENOUGH_ROWS = 100, 400
+_LEAST_LEAD = 0.1
 
 
 def task_of(request: Request, head: Head | None) -> Task:
@@ -47,18 +47,25 @@ def task_of(request: Request, head: Head | None) -> Task:
         )
     if head.reads_pictures:
         return Pictures(head, path)
-    file = File.read(path, head.task == library.TAGS or (head.task == library.TEXT and ".txt" in path.suffixes))
-    has_pairs = isinstance(train := request.data["train"], list) and len((texts_in(train[:1]) or [()])[0]) == 2
+    has_lines = head.task == library.TEXT and ".txt" in path.suffixes
+    file = tags.file_in(path) if head.task == library.TAGS else File.read(path, has_lines)
+    if head.task not in library.OF_TOKENS and head.collate is None:
+        raise ConfigurationError(f"The texts of {path} need collate, or the tokenizer as processor.")
+    sides = len((texts_in(train[:1]) or [()])[0]) if isinstance(train := request.data["train"], list) else 0
+    has_pairs = sides == 2 or bool(
+        file.find([given.pair, *(SURE_PAIRS if sides else PAIRS)], file.find([given.text, *TEXTS]))
+    )
     tasks: dict[str, Callable[[], Task]] = {
         library.CLASSES: lambda: Classes(head, file, given, has_pairs),
         library.LABELS: lambda: Labels(head, file, given, has_pairs),
-        library.TAGS: lambda: Tags(head, file, given),
+        library.TAGS: lambda: tags.Tags(head, file, given),
         library.ANSWERS: lambda: Questions(head, file, given),
         library.TEXT: lambda: Perplexity(head, file, given),
     }
     task = tasks.get(head.task, lambda: rankings.of(head, file, given, has_pairs))()
     if not task.examples:
         raise DataError(f"{path} has no rows.")
+    task.columns = [*file.used]
     return task
 
 
@@ -73,11 +80,11 @@ def without_tested(rows: object, task: Task) -> object:
         kept = [row for row in rows if not isinstance(row, (str, bytes)) or digest(row) not in seen]
     elif texts := texts_in(rows):
         inputs = [(text,) for text in task.texts] if isinstance(task, Perplexity) else [e.inputs for e in task.examples]
-        tested = {tuple(map(plain, own)) for own in inputs}
+        tested = {tuple(map(key_of, own)) for own in inputs}
         tested |= {(text,) for own in tested for text in own} if len(texts[0]) == 1 else set()
-        kept = [row for row, own in zip(rows, texts) if tested.isdisjoint([(key := tuple(map(plain, own))), key[:1]])]
+        kept = [row for row, own in zip(rows, texts) if tested.isdisjoint([(key := tuple(map(key_of, own))), key[:1]])]
     else:
-        return rows
+        kept = [row for row in rows if not (_is_tokens(row) and task.contains(row.tolist()))]
     if len(kept) < len(rows) / 10:
         raise DataError(
             f"{len(rows) - len(kept):,} of the {len(rows):,} rows of the data are also in the test file, so its score "
@@ -86,14 +93,19 @@ def without_tested(rows: object, task: Task) -> object:
     return kept if len(kept) < len(rows) else rows
 
 
+def _is_tokens(row: object) -> bool:
+    return torch.is_tensor(row) and row.dim() == 1 and not row.is_floating_point()
+
+
 @dataclasses.dataclass(frozen=True)
 class Compared:
-    """A model beside the original, on some examples."""
+    """A model beside the original, on some examples. `chance` is the main score of a constant answer."""
 
     examples: Sequence[Example]
     own: Scored
     original: Scored
     is_relative: bool
+    chance: float
 
     @functools.cached_property
     def estimates(self) -> dict[str, Estimate]:
@@ -120,9 +132,17 @@ class Compared:
         change = self.changes[self.name]
         return change if self.is_relative else Estimate(-change.value, -change.high, -change.low)
 
+    def kept(self) -> float | None:
+        """Returns the share of the original's lead over a constant answer that remains; None if it has no lead."""
+        own, original = self.own.main.value(), self.original.main.value()
+        if self.is_relative:
+            return original / own
+        has_lead = original - self.chance > _LEAST_LEAD * (1 - self.chance)
+        return (own - self.chance) / (original - self.chance) if has_lead else None
+
     def meets(self, most: float, is_sure: bool = False) -> bool:
-        """To be sure, the loss must be below its limit by its standard error."""
-        return self.loss.value + is_sure * self.loss.error <= most + 1e-4
+        """To be sure, the loss must be below its limit by its standard error, or else by half of the limit."""
+        return self.loss.value + is_sure * min(self.loss.error, most / 2) <= most + 1e-4
 
 
 class Scoring:
@@ -153,6 +173,11 @@ class Scoring:
         if count < enough:
             warn(f"{has}. So few leave a loss of {most:g} uncertain. About {2 * enough:,.0f} rows would do.")
 
+    @property
+    def title(self) -> str:
+        """Names the file, and the columns that are read."""
+        return self.name + f" ({', '.join(self.task.columns)})" * bool(self.task.columns)
+
     def digest(self) -> str:
         """Identifies the rows that choose."""
         return hashlib.sha256(repr([(one.inputs, one.label) for one in self.choosing]).encode()).hexdigest()
@@ -165,11 +190,11 @@ class Scoring:
     def check(self) -> None:
         """Scores the original."""
         value, name = self._usual[False].main.value(), next(iter(self._usual[False].scores))
-        if not self.task.is_relative and not value > self.task.chance(self.reporting):
+        if self.compared(None).kept() is None:
             numbers = f" The model counts its classes as {', '.join(self.task.head.classes[:9])}."
             warn(
-                f"The original has the {name} {value:.3f} on {self.name}, which is no better than guessing. Probably "
-                "the labels mean something else, or the wrong columns are read."
+                f"The original has the {name} {value:.3f} on {self.name}, which is hardly better than a "
+                "constant answer. Probably the labels mean something else, or the wrong columns are read."
                 + numbers
                 * bool(self.task.head.classes)
             )
@@ -177,9 +202,8 @@ class Scoring:
     def compared(self, model: torch.nn.Module | None, chooses: bool = False) -> Compared:
         """Runs a model that is called like the original. None stands for the original."""
         examples, usual = self.choosing if chooses else self.reporting, self._usual[chooses]
-        return Compared(
-            examples, usual if model is None else self._scored(model, examples), usual, self.task.is_relative
-        )
+        own = usual if model is None else self._scored(model, examples)
+        return Compared(examples, own, usual, self.task.is_relative, self.task.chance(examples))
 
     @torch.no_grad()
     def _scored(self, model: torch.nn.Module, examples: Sequence[Example]) -> Scored:

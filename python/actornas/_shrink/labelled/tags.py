@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import bisect
+import collections
 import importlib
 import itertools
 import re
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 import torch
 
@@ -21,6 +24,7 @@ _WORDS, _TAGS = ("tokens", "words"), ("ner_tags", "tags", "labels", "label", "up
 _OUTSIDE = "O"
 # The prefixes of IOB, BIOES and BILOU that begin an entity.
 _PREFIX, _BEGINNING = re.compile(r"([BIESLU])-(.+)"), "BSU"
+_COMMENT = re.compile(r"# (id |\S+ ?= )")
 
 
 class Tags(Task):
@@ -32,7 +36,7 @@ class Tags(Task):
         self._types = list(dict.fromkeys(_as_bio(name)[2:] for name in head.classes if name != _OUTSIDE))
         packages.require("The score of entities", *["seqscore"] * self._has_entities)
         sentences = list(_of_records(file, given) if file.has_fields else _of_columns(file))
-        self._names = Names(head.classes, [tag for _, tags in sentences for _, tag in tags])
+        self._names = Names(head.classes)
         self.examples = [
             Example(tags[0][0], (" ".join(words),), (words, [self._tag(*tag) for tag in tags]))
             for words, tags in sentences
@@ -64,18 +68,32 @@ class Tags(Task):
         counts = Counts(tables[0], tables[1], tables[2], int(tables[0].sum()))
         return Scored({"f1": counts.micro_f1()}, counts, self._types)
 
+    def chance(self, examples: Sequence[Example]) -> float:
+        counts = collections.Counter(tag for one in examples for tag in one.label[1])
+        return 0 if self._has_entities else max(counts.values()) / counts.total()
+
     def _tags(self, sentences: list[list[str]], runner: Runner) -> list[list[str]]:
         """A sentence that is too long is read in pieces."""
         tokenizer, names = self.head.tokenizer(), self.head.classes
         limits = {"truncation": True, "max_length": self.head.longest(), "return_overflowing_tokens": True}
-        encoded = tokenizer(sentences, is_split_into_words=True, **limits)
+        # Some tokenizers would drop the spaces between separate words, which the model reads in any text.
+        encoded = tokenizer([" ".join(words) for words in sentences], return_offsets_mapping=True, **limits)
+        ends = [[*itertools.accumulate(len(word) + 1 for word in words)] for words in sentences]
         pieces = dict(runner.of_tokens(encoded, tokenizer.pad_token_id or 0))
         found: list[dict[int, str]] = [{} for _ in sentences]
         for piece, row in enumerate(encoded["overflow_to_sample_mapping"]):
-            for word, place in zip(encoded.word_ids(piece), pieces[piece][0].argmax(1).tolist()):
-                found[row].setdefault(word, names[place])
+            for (_, end), place in zip(encoded["offset_mapping"][piece], pieces[piece][0].argmax(1).tolist()):
+                if end:  # or else it is a special token
+                    found[row].setdefault(bisect.bisect(ends[row], end), names[place])
         none = _OUTSIDE if self._has_entities else names[0]  # a word may have no token
         return [[tags.get(word, none) for word in range(len(words))] for tags, words in zip(found, sentences)]
+
+
+def file_in(path: Path) -> File:
+    """CoNLL's columns look like a table, but have no header."""
+    file = File.read(path, has_lines=True)
+    header = "" if file.has_fields else file.records[0].text("text").lower()
+    return File.read(path) if {*_WORDS} & {*re.findall(r"\w+", header)} and re.search("tags|label", header) else file
 
 
 def _as_bio(tag: str) -> str:
@@ -105,7 +123,7 @@ def _of_records(file: File, given: Fields) -> Iterator[tuple[list[str], list[tup
 def _of_columns(file: File) -> Iterator[tuple[list[str], list[tuple[Record, object]]]]:
     """A line of CoNLL begins with a word, and ends with its tag. An empty line ends a sentence."""
     lines = ((record, record.text("text").split()) for record in file.records)
-    lines = ((record, cells) for record, cells in lines if cells[:1] != ["#"] or "=" not in cells)
+    lines = ((record, cells) for record, cells in lines if not _COMMENT.match(record.text("text")))
     for has_words, group in itertools.groupby(lines, lambda line: line[1][:1] not in ([], ["-DOCSTART-"])):
         if has_words:
             sentence = list(group)

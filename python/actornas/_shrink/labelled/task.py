@@ -15,6 +15,8 @@ from ..request import Fields
 from ..user_types import Row
 from .records import LABELS, PAIRS, TEXTS, File, Record
 
+_COMPARED_CHARACTERS = 1000
+
 
 @dataclasses.dataclass(frozen=True)
 class Example:
@@ -36,7 +38,7 @@ class Example:
     @property
     def unit(self) -> Hashable:
         """Copies of a row are no independent evidence."""
-        return self.inputs
+        return tuple(map(key_of, self.inputs)) if self.record.line else self.inputs
 
 
 @dataclasses.dataclass(frozen=True)
@@ -103,6 +105,7 @@ class Task:
     """
 
     examples: list[Example]
+    columns: Sequence[str] = ()
     is_relative = False
 
     def __init__(self, head: Head) -> None:
@@ -112,8 +115,17 @@ class Task:
         raise NotImplementedError
 
     def chance(self, examples: Sequence[Example]) -> float:
-        """Returns a main score that shows no skill."""
-        return 0.1
+        """Returns the main score of the best constant answer, or about that."""
+        return 0
+
+    def contains(self, tokens: list[int]) -> bool:
+        """Whether a row of a decoder's data is tested too."""
+        return False
+
+
+def key_of(text: str) -> str:
+    """Copies of a text may differ in their case, in their spaces, and in where they are cut."""
+    return "".join(text.casefold().split())[:_COMPARED_CHARACTERS]
 
 
 def text_field(file: File, given: Fields) -> str:

@@ -17,6 +17,7 @@ from ..._job.copies import unwrapped
 from ..._job.reloading import is_pretrained
 from ..distil import distance
 from ..request import Request
+from ..split.data import texts_in
 from ..user_types import Model, Row
 from . import checkpoint, decoders, library, unequal_layers
 from .library import MOST_TOKENS, PAIRS, PICTURES, TEXTS, Head, Library, Published
@@ -60,11 +61,17 @@ class Transformers(Library):
         task, kind = task_of(unwrapped(request.model))
         is_own = getattr(request.collate, "func", None) is _tokens
         reads_pictures = unwrapped(request.model).main_input_name == "pixel_values"
+        has_texts = request.collate and texts_in(request.data["train"])
+        own = (
+            None
+            if reads_pictures or not processor
+            else functools.partial(_tokens, processor, _longest(processor, config, request.tokens), False)
+        )
         head = Head(
             task,
             kind if request.distill == distance.AUTO else None,
             classes_of(config) if task in (library.CLASSES, library.LABELS, library.TAGS) else (),
-            collate=request.collate,
+            collate=request.collate if has_texts or not processor else own,
             reads_pictures=reads_pictures,
             pictures=functools.partial(_pixels, processor) if reads_pictures and processor else None,
             processor=processor,

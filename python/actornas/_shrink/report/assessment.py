@@ -72,19 +72,19 @@ class Assessment:
         Args:
             seen: its numbers on the rows that have chosen it. They halve the noise.
         """
-        if self.compared:
+        if self.compared and (kept := self.compared.kept()) is not None:
             own, original = self.compared.own.main.value(), self.compared.original.main.value()
-            kept = (original / own if self.compared.is_relative else own / original) if original > 0 else _RUINED
             if not kept >= _RUINED:
                 return f"its {self.compared.name} is {own:.4g}, and the original's is {original:.4g}"
             if kept >= 1 - _INTACT:
                 return None
         if usual_loss is not None and seen["loss"] <= usual_loss + _INTACT * abs(usual_loss):
             return None
-        if AGREEMENT not in self.findings.scores:
+        if not (own_agreement := self.findings.estimates.get(AGREEMENT)):
             return None
-        value, chance = self.numbers[AGREEMENT], self.findings.chance
-        if (value + (seen.get(AGREEMENT) or value)) / 2 >= 1 - _RUINED * (1 - chance):
+        value, chance = own_agreement.value, self.findings.chance
+        other = value if seen.get(AGREEMENT) is None else seen[AGREEMENT]
+        if (value + other + own_agreement.error) / 2 >= 1 - _RUINED * (1 - chance):
             return None
         return f"its agreement with the original is only {value:.2f}, where a constant answer has {chance:.2f}"
 
@@ -94,19 +94,21 @@ class Assessment:
             return f"on the rows that report, it loses {with_interval(self.compared.loss, '.1f')}"
         for name, estimate in self.findings.estimates.items():
             if name in at_least and quality.shortfall({name: estimate.high}, {name: at_least[name]}):
-                return f"on the rows that report, its {name} is {with_interval(estimate)}"
+                return f"on the rows that report, it has the {name} {with_interval(estimate)}"
         return None
 
-    def sentences(self, file: str) -> Iterator[str]:
+    def sentences(self, subject: str, file: str) -> Iterator[str]:
         """Gives the main numbers with their intervals."""
         if compared := self.compared:
-            unit = "%" if compared.is_relative else "points"
-            yield (
-                f"{compared.name} on {counted(len(compared.examples), 'row')} of {file} changes by "
-                f"{with_interval(compared.changes[compared.name], '+.1f')} {unit}"
+            change, unit = (
+                with_interval(compared.changes[compared.name], "+.1f"),
+                "%" if compared.is_relative else "points",
             )
+            rows = counted(len(compared.examples), "row")
+            yield f"{subject} changes the {compared.name} by {change} {unit}, on {rows} of {file}."
         shown = {name: own for name, own in self.findings.estimates.items() if name not in (DISTANCE, SIMILARITY)}
-        yield from (f"{name} is {with_interval(own)}" for name, own in shown.items())
+        if numbers := " and ".join(f"the {name} {with_interval(own)}" for name, own in shown.items()):
+            yield f"{'It' if compared else subject} has {numbers}."
 
     def table(self, caption: str) -> Table:
         usual, changes, rows = self.of_original(), self.compared.changes if self.compared else {}, []

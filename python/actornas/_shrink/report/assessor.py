@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import json
+import math
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -82,7 +83,11 @@ class Assessor:
                 break
         else:
             fitting = [bound for bound, own in tried.items() if own.meets(most)]
-            bound = max(fitting) if fitting else min(tried, key=lambda own: tried[own].loss.value)
+            bound = (
+                max(fitting)
+                if fitting
+                else min(tried, key=lambda own: (math.isnan(loss := tried[own].loss.value), loss))
+            )
         sizes = "; ".join(f"{size:g} of the FLOPs loses {own.loss.value:.1f}" for size, own in tried.items())
         note = f"On the {len(scoring.choosing):,} rows that choose, {sizes}."
         note += " To try a smaller size, pass flops." * (len(tried) == 1)
@@ -145,14 +150,8 @@ class Assessor:
         if quality.shortfall(model.numbers, self._at_least):
             numbers = remarks.listed(model.numbers, self._at_least)
             yield f"has {numbers} on the rows that report, so it may miss its goal."
-        counts = own.findings.answers[0].counts() if own.findings.answers else None
-        if (
-            counts
-            and counts.answers > 1
-            and int(counts.sums()[0].count_nonzero()) < 2
-            and own.findings.answers[0].output.has_classes
-        ):
-            yield "has an agreement that says nothing: the original gives all measured rows the same class."
+        if any(answers.is_constant for answers in own.findings.answers):
+            yield "has an agreement that says nothing: the original gives all measured rows the same answer."
 
     def write(
         self, folder: Path, own: Assessment, bound: float, numbers: Mapping[str, float], usual: Mapping[str, float]
@@ -168,6 +167,6 @@ class Assessor:
             *losses.without_labels(found, request.head.classes if request.head else (), rows, request.by),
         ]
         assessment.write(folder, own, numbers, usual, tables)
-        sentences = ", and ".join(own.sentences(self._scoring.name if self._scoring else ""))
+        sentences = " ".join(own.sentences(f"The model within {bound:g}", self._scoring.title if self._scoring else ""))
         lost = " ".join(table.summary for table in tables if table.summary)
-        return [text for text in (f"Within {bound:g}, the {sentences}." * bool(sentences), lost) if text]
+        return [text for text in (sentences, lost) if text]

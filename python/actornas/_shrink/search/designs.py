@@ -279,7 +279,9 @@ class Designs:
 
         def has_quality(student: Network) -> bool:
             if scoring and (most := self._original.request.max_loss):
-                return scoring.compared(Runs(student, self._prepared.goal.padding), chooses=True).meets(most)
+                return scoring.compared(Runs(student, self._prepared.goal.padding), chooses=True).meets(
+                    most, is_sure=True
+                )
             return not quality.shortfall(self._measure(student, only_loss=False).numbers, self._prepared.at_least)
 
         def is_enough(size: float) -> bool:

@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -237,12 +238,14 @@ final class ShrinkData {
   }
 
   /** Returns texts with their groups, or else why there are none: only --test may have them. */
-  private static Map<String, List<?>> groups(List<Path> files, String text, String group) {
+  private Map<String, List<?>> groups(List<Path> files, String text, String group) {
     try {
-      return Map.of(
-          "groups",
-          pairs(
-              column(files, text, "--text-field", _ -> {}), column(files, group, "--by", _ -> {})));
+      List<String> rows = new ArrayList<>(column(files, text, "--text-field", _ -> {}));
+      if (pairField != null && !pairField.isEmpty()) {
+        Iterator<String> second = column(files, pairField, "--pair-field", _ -> {}).iterator();
+        rows.replaceAll(first -> first + "\n" + second.next());
+      }
+      return Map.of("groups", pairs(rows, column(files, group, "--by", _ -> {})));
     } catch (CorpusException | CommandException e) {
       return Map.of("without_groups", List.of(String.valueOf(e.getMessage())));
     }
