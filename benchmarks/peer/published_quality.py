@@ -150,18 +150,17 @@ def tagger(data: Path, folder: Path) -> tuple[str, list[object], Scorer]:
 
 
 def reranker(data: Path, folder: Path) -> tuple[str, list[object], Scorer]:
-    """Each question meets the paragraphs of its article."""
-    articles = json.loads((data / "xquad.en.json").read_text())["data"]
-    samples = [
-        {"query": asked["question"], "positive": [own["context"]]}
-        | {"negative": [other["context"] for other in article["paragraphs"] if other is not own]}
-        for article in articles
-        for own in article["paragraphs"]
-        for asked in own["qas"]
-    ]
-    tested = list({one["query"]: one for one in samples[:400:4]}.values())
+    """Each question meets the sentences of its paragraph. Those with its answer are relevant."""
+    articles, samples = json.loads((data / "xquad.en.json").read_text())["data"], list[dict[str, Any]]()
+    for paragraph in (own for article in articles for own in article["paragraphs"]):
+        sentences = list(dict.fromkeys(paragraph["context"].split(". ")))
+        for asked in paragraph["qas"]:
+            right = [text for text in sentences if asked["answers"][0]["text"] in text]
+            if right and (wrong := [text for text in sentences if text not in right]):
+                samples.append({"query": asked["question"], "positive": right, "negative": wrong})
+    tested = list({one["query"]: one for one in samples[:300]}.values())
     pairs = [
-        {"text": one["query"], "pair": text} for one in samples[600:] for text in one["positive"] + one["negative"]
+        {"text": one["query"], "pair": text} for one in samples[400:] for text in one["positive"] + one["negative"]
     ]
     options = ["--data", written(folder, "pairs.jsonl", pairs), "--pair-field", "pair", "--flops", 0.5]
 

@@ -20,7 +20,7 @@ from ..distil.distance import floats_in
 from ..errors import DataError
 from ..libraries import library
 from ..libraries.library import Head
-from ..report.scores import Estimate
+from ..report.scores import Estimate, Score
 from ..request import Request
 from ..split.data import texts_in, widened
 from ..trace.original import Original, call_with
@@ -34,6 +34,8 @@ from .task import Example, Runner, Scored, Task, key_of
 # For a loss of one point, the choice needs so many rows. With fewer than the second number, its error is as large.
 _LEAST_ROWS, _ENOUGH_ROWS = 100, 400
 _LEAST_LEAD = 0.1
+# The normal distribution has 90 % below so many standard errors.
+_SURE = 1.28
 
 
 def task_of(request: Request, head: Head | None) -> Task:
@@ -116,8 +118,8 @@ class Compared:
     def changes(self) -> dict[str, Estimate]:
         """The paired differences in points, or for a perplexity in percent."""
         found, units = {}, [one.unit for one in self.examples]
-        for (name, own), original in zip(self.own.scores.items(), self.original.scores.values()):
-            change = Estimate.of(own.beyond(original) if self.is_relative else own.minus(original), units)
+        for name in self.own.scores:
+            change = Estimate.of(self._change(name), units)
             found[name] = Estimate(*(100 * value for value in dataclasses.astuple(change)))
         return found
 
@@ -141,8 +143,16 @@ class Compared:
         return (own - self.chance) / (original - self.chance) if has_lead else None
 
     def meets(self, most: float, is_sure: bool = False) -> bool:
-        """To be sure, the loss must be below its limit by its standard error, or else by half of the limit."""
-        return self.loss.value + is_sure * min(self.loss.error, most / 2) <= most + 1e-4
+        """To be sure, the loss must be within its limit with a confidence of 90 %. Or else a lucky size would win."""
+        margin = 0.0
+        if is_sure:  # only the answers that differ count, or else few rows would rule out even the original
+            change = dataclasses.replace(self._change(self.name), answers=0)
+            margin = 100 * _SURE * Estimate.of(change, [one.unit for one in self.examples]).error
+        return self.loss.value + margin <= most + 1e-4
+
+    def _change(self, name: str) -> Score:
+        own, original = self.own.scores[name], self.original.scores[name]
+        return own.beyond(original) if self.is_relative else own.minus(original)
 
 
 class Scoring:

@@ -49,6 +49,7 @@ _USUAL_SECONDS = 300
 _LEAST_VALID_BATCHES = 8
 _SHARED_ELEMENTS = 100_000
 _OTHER_ANSWERS, _LEAST_BATCHES, _FAR_LONGER = 3, 5, 4
+_TIMINGS, _TIMED_SECONDS = 3, 0.5
 _SAMPLES, _TYPICAL = 4, 9
 _BATCHES_OF_WORDS = 200
 
@@ -225,11 +226,18 @@ class Original:
         self._join_short_texts()
         if self.is_cheap:
             [batch], taken = self.batches("train", [0]), self.batch_rows()
-        began = monotonic()
-        with self._explained("train"):
-            self._result(batch)
-        wait_for(self.device)
-        self.row_seconds = (monotonic() - began) / taken
+        self.row_seconds = self._seconds(batch) / taken
+
+    def _seconds(self, batch: Batch) -> float:
+        """One short measurement may be far too long, and the call would be rejected."""
+        times: list[float] = []
+        while len(times) < _TIMINGS and sum(times) < _TIMED_SECONDS:
+            began = monotonic()
+            with self._explained("train"):
+                self._result(batch)
+            wait_for(self.device)
+            times.append(monotonic() - began)
+        return min(times)
 
     def _find_kin(self) -> None:
         """With a loss, copies say how likely a label is."""
