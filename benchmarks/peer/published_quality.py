@@ -83,7 +83,7 @@ def seeds(data: Path, folder: Path, is_smoke: bool) -> Iterator[Row]:
     rows = sst2(data, "sentences-train.tsv")
     random.Random(0).shuffle(rows)
     train, pool = rows[:TRAINED_ROWS], rows[TRAINED_ROWS:] + sst2(data, "sentences-test.tsv") + sst2(data, "dev.tsv")
-    if not (original := folder / "classifier").exists():
+    if not (original := folder / "two-layers").exists():
         cheap_classifier(original, train)
     usual, labels = classes(original, pool), torch.tensor([label for _, label in pool])
     table, found = f"--max-loss {MOST_LOSS} on SST-2", []

@@ -305,7 +305,8 @@ def main() -> int:
     warned: list[str] = []
 
     def show(message: Warning | str, category: type[Warning], filename: str, *_: object, **__: object) -> None:
-        if category is UserWarning and "runpy" in filename:  # warn() names the first caller outside this package
+        # warn() names the first caller outside this package. Whoever names a finished run wants its model.
+        if category is UserWarning and "runpy" in filename and not str(message).startswith("Nothing was evaluated"):
             warned.append(worded(str(message)))
             print(f"warning: {warned[-1]}", file=sys.stderr, flush=True)
 

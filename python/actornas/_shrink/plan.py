@@ -167,6 +167,7 @@ class Plan:
 
     seconds: float | None
     workers: int
+    sizes: int
     is_cheap: bool
     products: torch.dtype
     calibration: Effort
@@ -194,6 +195,7 @@ class Plan:
         if self.trials:
             parts.append(f"try up to {counted(self.trials, 'architecture')}")
         models = "one model" if self.is_brief else "four finalists"
+        models += " of each size" * (self.sizes > 1)
         length = f"about {self.steps:,}" if self.seconds else f"{self.steps:,}"
         rows = counted(self.rows, "varied row" if self.augmentation else "row")
         parts.append(f"distil {models} with {self.optimizer.name} for {length} steps of {rows}")
@@ -288,6 +290,7 @@ def make(prepared: Prepared, team: Team, export_seconds: float, continues: bool)
     return Plan(
         seconds=request.seconds,
         workers=workers,
+        sizes=len(request.bounds),
         is_cheap=original.is_cheap,
         products=products,
         calibration=calibration,

@@ -106,7 +106,7 @@ def models(
         notes += remarks.changes(model, sizes, kept, finals["minibatches"], is_continued=calibrated_rows is None)
     notes += (note for one in loaded for note in remarks.dropped(one.bound, one.entrant, finals["entrants"]))
 
-    notes = [*first, *([choice.note] if choice else []), *notes]
+    notes = [*first[:1], *([choice.note] if choice else []), *first[1:], *notes]
     result = SmallerModels(found, usual, prepared.whole_layers(), trials.folder, notes)
     warnings = last.warnings + [
         f"{'Each model for the bounds' if own[1:] else 'The model for the bound'} {', '.join(own)} {text}"

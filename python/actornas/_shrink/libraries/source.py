@@ -161,13 +161,22 @@ class Source:
 
     def licence(self) -> dict[str, str]:
         """Returns the fields of the model card that name the licence."""
-        card = self.file("README.md")
+        card = self._terms("README.md")
         head = re.match(r"\s*---\n(.*?)\n---", card.read_text("utf-8-sig", "replace") if card else "", re.DOTALL)
         fields = re.findall(r"(?m)^(license(?:_name|_link)?):\s*(?:- +)?(\S.*)", head[1] if head else "")
         return {name: value.strip("\"' ") for name, value in fields}
 
     def licence_files(self) -> list[Path]:
-        return [file for name in _LICENCE_FILES if (file := self.file(name))]
+        return [file for name in _LICENCE_FILES if (file := self._terms(name))]
+
+    def _terms(self, name: str) -> Path | None:
+        return self.file(name) if self.is_folder else _of_hub(self.name, name)
+
+
+@functools.cache
+def _of_hub(model: str, name: str) -> Path | None:
+    """The command asks before its work, and a failure of the hub must not end it afterwards."""
+    return Source(model).file(name)
 
 
 def _is_offline() -> bool:

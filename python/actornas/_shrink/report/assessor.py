@@ -89,7 +89,8 @@ class Assessor:
                 else min(tried, key=lambda own: (math.isnan(loss := tried[own].loss.value), loss))
             )
         sizes = "; ".join(f"{size:g} of the FLOPs loses {own.loss.value:.1f}" for size, own in tried.items())
-        note = f"On the {len(scoring.choosing):,} rows that choose, {sizes}."
+        verdict = "meets" if tried[bound].meets(most) else "misses"
+        note = f"It {verdict} the limit of {most:g} on the other {len(scoring.choosing):,} rows, which choose: {sizes}."
         note += " To try a smaller size, pass flops." * (len(tried) == 1)
         lost = f"No model loses at most {most:g} of its {tried[bound].name}."
         lost += f" The closest one loses {with_interval(tried[bound].loss, '.1f')}."

@@ -134,7 +134,13 @@ def with_labels(compared: Compared, by: str | None) -> Iterator[Table]:
                 for group, rows in members.items()
             ]
             head = [title, "rows", "original", "smaller"]
-            yield Table(f"score-by-{title}", f"Score by {title}", f"The {name} on the labelled rows.", head, cells)
+            caption, summary = f"The {name} on the labelled rows.", ""
+            telling = [cell for cell, rows in zip(cells, members.values()) if len(rows) >= _TELLING and "-" not in cell]
+            if title == "group" and telling:
+                group, _, before, after = max(telling, key=lambda row: abs(float(row[2]) - float(row[3])))
+                summary = f"By {shown(by, 40)}, the {name} changes most for {group}: from {before} to {after}."
+            named_by = shown(by, 40) if title == "group" else title
+            yield Table(f"score-by-{title}", f"Score by {named_by}", caption, head, cells, summary)
 
 
 def _f1_by_class(original: Counts, own: Counts, names: Sequence[str]) -> Table:

@@ -110,7 +110,7 @@ final class ShrinkData {
       if (by != null) {
         rows.putAll(groups(sources, first, by));
       }
-      return rows;
+      return Map.copyOf(rows);
     } catch (CorpusException e) {
       throw new CommandException(ExitCode.CORPUS, e);
     } catch (IOException | UncheckedIOException e) {

@@ -37,7 +37,7 @@ final class ShrinkTables {
     }
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
     ResultTable numbers =
-        numbers(models, wanted(models) + SupernetWinner.keptWeights(finals))
+        numbers(models, wanted(models) + returned(models) + SupernetWinner.keptWeights(finals))
             .with(qualityByCost(models));
     ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
     return Stream.of(
@@ -62,6 +62,14 @@ final class ShrinkTables {
                     one.caption(),
                     one.head(),
                     one.rows()));
+  }
+
+  /** Of the sizes that a goal of quality has trained, only the chosen one is measured again. */
+  private static String returned(List<Model> models) {
+    List<Model> measured = models.stream().filter(model -> model.quality().isPresent()).toList();
+    return measured.size() == 1 && models.size() > 1
+        ? "The result is the model %s. ".formatted(title(measured.getFirst()))
+        : "";
   }
 
   private static String wanted(List<Model> models) {
