@@ -178,7 +178,7 @@ class TrialsTest(SearchCase):
 
     def test_the_search_ends_when_it_gains_nothing_and_the_result_has_the_gain_over_uniform_sizes(self):
         models = actornas.shrink(
-            trained(), train=X, distill="logits", flops=0.3, minibatches=20, learning_rate=1e-9, quiet=True
+            trained(), train=X, distill="logits", flops=0.4, minibatches=20, learning_rate=1e-9, quiet=True
         )
 
         losses = [row["loss"] for row in actornas.load(models.folder) if row["stage"] == "controller"]
