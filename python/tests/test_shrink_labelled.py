@@ -169,7 +169,10 @@ class ScoreTest(SearchCase):
         asked = [{"question": "w3", "answers": [{"text": "W7 w8."}]}, {"question": "w4", "answers": [{"text": "w8"}]}]
         name = self.lines([{"data": [{"paragraphs": [{"context": context, "qas": asked}]}]}])
 
-        self.assert_scores(self.scores(model, name, [*zip(tiny.TEXTS, tiny.TEXTS)]), f1=5 / 6, exact_match=0.5)
+        train, tokenizer = [*zip(tiny.TEXTS, tiny.TEXTS)], tiny.tokenizer()
+
+        self.assert_scores(self.scores(model, name, train, processor=tokenizer), f1=5 / 6, exact_match=0.5)
+        self.assertIsNone(tokenizer.backend_tokenizer.truncation)
 
     def test_a_reranker_orders_the_passages_of_each_query_or_scored_pairs(self):
         model, train = tiny.bert(CLASSIFIER, num_labels=1), [*zip(tiny.TEXTS, tiny.TEXTS)]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import functools
 import json
@@ -57,7 +58,9 @@ class Transformers(Library):
         return is_pretrained(module)
 
     def with_defaults(self, request: Request) -> Request:
-        config, processor = unwrapped(request.model).config, request.processor
+        # A tokenizer remembers the limits of its last call, and would be saved with those of the scoring.
+        config = unwrapped(request.model).config
+        processor = copy.deepcopy(request.processor) if request.labelled else request.processor
         task, kind = task_of(unwrapped(request.model))
         is_own = getattr(request.collate, "func", None) is _tokens
         reads_pictures = unwrapped(request.model).main_input_name == "pixel_values"
@@ -136,12 +139,12 @@ class Transformers(Library):
             reader: Any = transformers.AutoImageProcessor
             processor = reader.from_pretrained(source.name, **trusted)
             sample = _pixels(processor, [Image.new("RGB", (224, 224))])
-            checkpoint.require_used_weights(source, model, missing, lambda copy: copy(**sample)[0])
+            checkpoint.require_used_weights(source, model, missing, lambda own: own(**sample)[0])
             arguments = {"collate": functools.partial(_pixels, processor), "batch_size": 8}
             return Published(model, (PICTURES,), arguments | compared, processor)
         if model.main_input_name != "input_ids":
             raise unsupported(source)
-        checkpoint.require_used_weights(source, model, missing, lambda copy: copy(**copy.dummy_inputs)[0])
+        checkpoint.require_used_weights(source, model, missing, lambda own: own(**own.dummy_inputs)[0])
         tokenizer = transformers.AutoTokenizer.from_pretrained(source.name, **trusted)
         if len(tokenizer) <= len(tokenizer.all_special_tokens):
             raise ConfigurationError(f"{source.name} has no tokenizer. Save it into the same folder as the model.")
