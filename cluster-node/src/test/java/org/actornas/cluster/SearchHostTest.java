@@ -179,7 +179,7 @@ class SearchHostTest {
     next.tell(new HostProtocol.Pause("run", answers.ref()));
     Awaitility.await().atMost(PATIENCE).until(() -> stages(next).contains("first running"));
     assertThat(overview(next).searches().get(0).waiting()).isTrue();
-    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.QUEUED);
+    awaitSaved("first", SearchStage.QUEUED);
     next.tell(
         new HostProtocol.Enlist(
             new NodeDescription("a", "a:1", List.of("cpu"), false, 0),
