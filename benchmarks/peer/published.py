@@ -294,8 +294,9 @@ def shrunk(task: Task, seed: int, seconds: float, where: dict[str, Any]) -> tupl
                 **where,
             )
         except actornas.SearchError as error:
-            if not (models := getattr(error, "closest", None)):  # a ruined model has a distance too
+            if not hasattr(error, "closest"):
                 raise
+            models = error.closest  # a ruined model has a distance too
     taken = {"seconds": time.monotonic() - start, "training": sum(in_steps), "GiB": memory.peak}
     return models[0].load(), {**taken, "design": models[0].method, **models[0].repaired}
 
