@@ -281,7 +281,9 @@ class MoreTimeTest(SearchCase):
 
         self.assertEqual(second.folder.name, "timed-longer-1")
         self.assertEqual((second[0].widths, second[0].method), (first[0].widths, first[0].method))
-        self.assertAlmostEqual(second[0].repaired["chosen"], first[0].numbers["loss"], 5)
+        entrants = json.loads((first.folder / "best/finals.json").read_text())["entrants"]
+        [validated] = (one["numbers"]["loss"] for one in entrants if one["folder"] == "best")
+        self.assertAlmostEqual(second[0].repaired["chosen"], validated, 5)
         self.assertIn("continued from the models in runs/timed", " ".join(str(second).split()))
         self.assertEqual((first.folder / "best/weights.safetensors").read_bytes(), weights)
         self.assertGreater(json.loads((second.folder / "best/finals.json").read_text())["minibatches"], 0)

@@ -97,28 +97,29 @@ class JobCalls(TrialCalls):
 
 
 def serve_trials(file: str, function: str) -> None:
-    job, _ = _read(file, function)
+    job, _ = job_file.read(_sent(file, function))
     for choices in trials():
         report(job.trial(choices))
 
 
 def serve_file(file: str, function: str) -> None:
+    path = _sent(file, function)
     with Channel("supernet") as channel:
-        job, differences = _read(file, function)
+        job, differences = job_file.read(path)
         server = job.server(channel)
         for one in differences:
             server.doubt(f"A node has {one}")
         _serve(server, channel)
 
 
-def _read(file: str, function: str) -> tuple[Any, list[str]]:
+def _sent(file: str, function: str) -> Path:
     if not Path(file).exists():
         sys.exit(
             f"This node lacks {file}, which was not sent with the search. "
             f"Call {function}() in a folder that the nodes share. "
             f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
-    return job_file.read(Path(file))
+    return Path(file)
 
 
 def _serve(server: Server, channel: Channel) -> None:

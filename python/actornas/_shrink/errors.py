@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import Any
 
 from .._client.launcher import ConfigurationError, SearchError
-
-if TYPE_CHECKING:
-    from .results import SmallerModels
 
 
 class DataError(ConfigurationError):
@@ -20,8 +17,8 @@ class QualityError(SearchError):
     """A model of shrink() is ruined, or misses the quality that was asked for.
 
     Attributes:
-        closest: what shrink() would have returned. It is missing if `save` has raised the error.
+        closest: the SmallerModels that shrink() would have returned. It is missing if `save` has raised the error.
     """
 
     _exit_code = 13
-    closest: SmallerModels
+    closest: Any

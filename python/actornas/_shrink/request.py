@@ -5,13 +5,11 @@ from __future__ import annotations
 import dataclasses
 import os
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .._supernet.split import Batch
+from .head import Head
 from .user_types import Model, Result, Row
-
-if TYPE_CHECKING:
-    from .libraries.library import Head
 
 PYTORCH, ONNX_RUNTIME = "pytorch", "onnxruntime"
 

@@ -11,7 +11,7 @@ import torch
 
 from ..distil.distance import two_classes
 from ..errors import DataError
-from ..libraries.library import Head
+from ..head import Head
 from ..report import scores
 from ..report.scores import Counts
 from ..request import Fields

@@ -9,8 +9,8 @@ import torch
 from torch.nn import functional as F
 
 from ..errors import DataError
+from ..head import Head
 from ..libraries import decoders
-from ..libraries.library import Head
 from ..report import scores
 from ..report.scores import Score
 from ..request import Fields

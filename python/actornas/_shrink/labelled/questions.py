@@ -9,7 +9,7 @@ from collections.abc import Sequence
 import torch
 
 from .. import packages
-from ..libraries.library import Head
+from ..head import Head
 from ..report import scores
 from ..request import Fields
 from .records import File, Record

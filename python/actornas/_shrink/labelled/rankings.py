@@ -12,7 +12,8 @@ from torch.nn import functional as F
 
 from .. import packages
 from ..errors import DataError
-from ..libraries.library import VECTORS, Head
+from ..head import Head
+from ..libraries.library import VECTORS
 from ..report import scores
 from ..report.scores import Score
 from ..request import Fields

@@ -18,8 +18,8 @@ from ..._supernet.split import Batch
 from ..._supernet.torch_tensors import to_device
 from ..distil.distance import floats_in
 from ..errors import DataError
+from ..head import Head
 from ..libraries import library
-from ..libraries.library import Head
 from ..report.scores import Estimate, Score
 from ..request import Request
 from ..split.data import texts_in, widened

@@ -13,7 +13,7 @@ from pathlib import Path
 import torch
 
 from .. import packages
-from ..libraries.library import Head
+from ..head import Head
 from ..report import scores
 from ..report.scores import Counts
 from ..request import Fields

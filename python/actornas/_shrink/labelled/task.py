@@ -9,7 +9,7 @@ from typing import Any
 import torch
 
 from ..._supernet.split import Batch
-from ..libraries.library import Head
+from ..head import Head
 from ..report.scores import Counts, Score
 from ..request import Fields
 from ..user_types import Row

@@ -13,10 +13,11 @@ from ..._job.calls import Call
 from ..._job.copies import copy_of, member
 from ..._supernet.split import Batch
 from ..distil.distance import DIRECTIONS, VALUES
+from ..head import Head
 from ..request import Request
 from ..user_types import Model, Row
 from . import checkpoint, configs, library, transformers
-from .library import PAIRS, TEXTS, Head, Library, Published, has_class_of
+from .library import PAIRS, TEXTS, Library, Published, has_class_of
 from .source import Source
 
 if TYPE_CHECKING:

@@ -16,10 +16,11 @@ from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member, unwrapped
 from ..distil.distance import AUTO, DIRECTIONS, LOGITS
+from ..head import Head
 from ..request import Request
 from ..user_types import Model
 from . import checkpoint, configs, differences
-from .library import CLASSES, PICTURES, Head, Library, Published, has_class_of
+from .library import CLASSES, PICTURES, Library, Published, has_class_of
 from .source import Source
 
 if TYPE_CHECKING:

@@ -17,11 +17,12 @@ from ..._job.calls import Call
 from ..._job.copies import unwrapped
 from ..._job.reloading import is_pretrained
 from ..distil import distance
+from ..head import MOST_TOKENS, Head
 from ..request import Request
 from ..split.data import texts_in
 from ..user_types import Model, Row
 from . import checkpoint, decoders, library, unequal_layers
-from .library import MOST_TOKENS, PAIRS, PICTURES, TEXTS, Head, Library, Published
+from .library import PAIRS, PICTURES, TEXTS, Library, Published
 from .source import Source
 
 if TYPE_CHECKING:
