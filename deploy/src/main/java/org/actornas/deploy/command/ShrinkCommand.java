@@ -1,13 +1,12 @@
 package org.actornas.deploy.command;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("UnusedVariable") // the options are read through the spec
 final class ShrinkCommand implements Callable<Integer> {
   private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+      JsonMapper.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
   private static final List<String> BOUNDS =
       List.of("--flops", "--parameters", "--latency", "--agreement", "--max-loss");
   private static final List<String> COUNTS =
@@ -55,6 +54,12 @@ final class ShrinkCommand implements Callable<Integer> {
       description =
           "Name on a model hub, or folder, of a model of transformers, sentence-transformers or timm.")
   private String model = "";
+
+  @Option(
+      names = "--revision",
+      paramLabel = "NAME",
+      description = "Branch, tag or commit of MODEL on the hub (default: main).")
+  private @Nullable String revision;
 
   @Mixin private ShrinkData data = new ShrinkData();
 
@@ -125,6 +130,19 @@ final class ShrinkCommand implements Callable<Integer> {
   private boolean onnx;
 
   @Option(
+      names = "--for",
+      paramLabel = "RUNTIME",
+      split = ",",
+      description =
+          "Where the model must run: transformers, onnxruntime, optimum, transformers.js, fastembed, djl, llama.cpp, vllm or text-embeddings-inference.")
+  private List<String> runtimes = new ArrayList<>();
+
+  @Option(
+      names = "--trim-vocabulary",
+      description = "Keep only the tokens that the languages of the data need.")
+  private boolean trimVocabulary;
+
+  @Option(
       names = "--equal-layers",
       description =
           "Give all layers the same sizes, so that transformers loads the folder without trust_remote_code. The model is usually worse.")
@@ -156,8 +174,9 @@ final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = "--latency-runtime",
       paramLabel = "NAME",
-      description = "Where --latency is measured: pytorch (default) or onnxruntime.")
-  private String latencyRuntime = "pytorch";
+      description =
+          "Where --latency is measured: pytorch or onnxruntime (default: as --for needs, or pytorch).")
+  private @Nullable String latencyRuntime;
 
   @Option(
       names = "--batch-size",
@@ -215,6 +234,12 @@ final class ShrinkCommand implements Callable<Integer> {
     for (OptionSpec option : spec.options()) {
       request.put(option.longestName().substring(2).replace('-', '_'), option.getValue());
     }
+    request.put(
+        "given",
+        spec.commandLine().getParseResult().matchedOptions().stream()
+            .map(option -> option.longestName().substring(2))
+            .distinct()
+            .toList());
     request.putAll(data.read(this::warn));
     long memory =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
@@ -223,7 +248,7 @@ final class ShrinkCommand implements Callable<Integer> {
     Process python = python();
     OutputStream input = python.getOutputStream();
     try (Interruption interruption = Interruption.listen(() -> {})) {
-      send(input, JSON.writeValueAsString(request) + "\n");
+      send(input, request);
       interruption.onInterrupt(cause -> close(input));
       int code = python.waitFor();
       if (code == ExitCode.OUT_OF_MEMORY.code()) {
@@ -247,7 +272,7 @@ final class ShrinkCommand implements Callable<Integer> {
         throw wrong("%s is %d. It must be at least 1".formatted(name, count));
       }
     }
-    if (!List.of("pytorch", "onnxruntime").contains(latencyRuntime)) {
+    if (latencyRuntime != null && !List.of("pytorch", "onnxruntime").contains(latencyRuntime)) {
       throw wrong(
           "--latency-runtime is '%s'. It must be pytorch or onnxruntime".formatted(latencyRuntime));
     }
@@ -308,9 +333,10 @@ final class ShrinkCommand implements Callable<Integer> {
     }
   }
 
-  private static void send(OutputStream input, String line) {
+  private static void send(OutputStream input, Map<String, @Nullable Object> request) {
     try {
-      input.write(line.getBytes(StandardCharsets.US_ASCII));
+      JSON.writeValue(input, request);
+      input.write('\n');
       input.flush();
     } catch (IOException ended) {
       // Python has printed why, and has an exit code

@@ -11,7 +11,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +20,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
@@ -36,8 +34,6 @@ import picocli.CommandLine.Option;
 
 /** The data of {@code nas shrink}: a sample of texts, pairs of texts, or pictures. */
 final class ShrinkData {
-  static final int MOST_ROWS = 50_000;
-
   /** The most characters of a row, which is more than an encoder reads. */
   static final int LONGEST_ROW = 4000;
 
@@ -82,7 +78,7 @@ final class ShrinkData {
 
   /**
    * Returns the rows under their kind: texts, pairs or pictures. Texts may come with their
-   * conversations, and with the groups that --by names.
+   * conversations, and with the groups that --by names. A folder may have both texts and pictures.
    */
   Map<String, List<?>> read(Consumer<String> doubts) throws CommandException {
     if (!Files.exists(path)) {
@@ -93,30 +89,53 @@ final class ShrinkData {
     try {
       List<Path> files = Files.isDirectory(path) ? visibleFiles() : List.of();
       List<String> pictures = field == null && pairField == null ? pictures(files) : List.of();
-      if (!pictures.isEmpty()) {
-        return Map.of("pictures", pictures);
-      }
-      List<Path> sources = Files.isDirectory(path) ? textFiles(unignored(files)) : List.of(path);
-      String first = field == null ? "text" : field;
-      Map<String, List<?>> rows =
-          new HashMap<>(
-              pairField == null || pairField.isEmpty()
-                  ? texts(sources, first, doubts)
-                  : Map.of(
-                      "pairs",
-                      pairs(
-                          column(sources, first, "--text-field", doubts),
-                          column(sources, pairField, "--pair-field", doubts))));
-      if (by != null) {
-        rows.putAll(groups(sources, first, by));
-      }
-      return Map.copyOf(rows);
+      return pictures.isEmpty() ? textRows(files, doubts) : beside(pictures, files);
     } catch (CorpusException e) {
       throw new CommandException(ExitCode.CORPUS, e);
     } catch (IOException | UncheckedIOException e) {
       throw new CommandException(
           ExitCode.CORPUS, "cannot read %s: %s".formatted(path, FailureText.of(e)), e);
     }
+  }
+
+  /** Only Python knows which kind the model reads, so the texts' doubts and faults go along. */
+  private Map<String, List<?>> beside(List<String> pictures, List<Path> files) {
+    Map<String, List<?>> rows = new HashMap<>(Map.of("pictures", pictures));
+    List<Path> others = files.stream().filter(file -> !isPicture(file)).toList();
+    List<String> doubts = new ArrayList<>();
+    try {
+      Map<String, List<?>> texts = textRows(others, doubts::add);
+      if (!texts.getOrDefault("texts", List.of()).isEmpty()) {
+        rows.putAll(texts);
+        rows.put("doubts", doubts);
+      }
+    } catch (CorpusException | CommandException | IOException e) {
+      rows.put("without_texts", List.of(String.valueOf(e.getMessage())));
+    }
+    return Map.copyOf(rows);
+  }
+
+  private Map<String, List<?>> textRows(List<Path> files, Consumer<String> doubts)
+      throws IOException, CommandException {
+    List<Path> sources = Files.isDirectory(path) ? textFiles(unignored(files)) : List.of(path);
+    String first = field == null ? "text" : field;
+    Map<String, List<?>> rows =
+        new HashMap<>(
+            pairField == null || pairField.isEmpty()
+                ? texts(sources, first, doubts)
+                : Map.of(
+                    "pairs",
+                    pairs(
+                        column(sources, first, "--text-field", doubts),
+                        column(sources, pairField, "--pair-field", doubts))));
+    if (by != null) {
+      rows.putAll(groups(sources, first, by));
+    }
+    return Map.copyOf(rows);
+  }
+
+  private static boolean isPicture(Path file) {
+    return PICTURE.matcher(file.toString()).matches();
   }
 
   /** Lists the files in and below the folder, except for hidden ones and those of runs. */
@@ -187,10 +206,9 @@ final class ShrinkData {
   /** Returns them in a random order, so that any first ones are a fair sample. */
   private static List<String> pictures(List<Path> files) {
     List<String> found =
-        new ArrayList<>(
-            files.stream().map(Path::toString).filter(PICTURE.asMatchPredicate()).toList());
+        new ArrayList<>(files.stream().filter(ShrinkData::isPicture).map(Path::toString).toList());
     Collections.shuffle(found, new Random(0));
-    return found.subList(0, Math.min(found.size(), MOST_ROWS));
+    return found.subList(0, Math.min(found.size(), RowSample.MOST_ROWS));
   }
 
   /** Returns the files of a folder that are read, each as if the user had named it. */
@@ -216,21 +234,22 @@ final class ShrinkData {
 
   private static Map<String, List<?>> texts(
       List<Path> files, String name, Consumer<String> doubts) {
-    Sample<String> texts = new Sample<>();
-    Sample<List<Map<String, String>>> conversations = new Sample<>();
+    RowSample<String> texts = new RowSample<>();
+    RowSample<List<Map<String, String>>> conversations = new RowSample<>();
     BiConsumer<String, List<Turn>> add =
         (row, turns) -> {
-          pieces(row).forEach(texts::add);
+          pieces(row).forEach(piece -> texts.add(piece, piece.length()));
           if (!turns.isEmpty()) {
-            conversations.add(turns.stream().map(ShrinkData::message).toList());
+            conversations.add(turns.stream().map(ShrinkData::message).toList(), row.length());
           }
         };
     for (Path file : files) {
       var _ = RawText.forEachRow(file, name, "--text-field", doubts, add);
     }
+    List<?> lines = List.copyOf(texts.rows().values());
     return conversations.rows().isEmpty()
-        ? Map.of("texts", texts.rows())
-        : Map.of("texts", texts.rows(), "conversations", conversations.rows());
+        ? Map.of("texts", lines)
+        : Map.of("texts", lines, "conversations", List.copyOf(conversations.rows().values()));
   }
 
   private static Map<String, String> message(Turn turn) {
@@ -240,10 +259,11 @@ final class ShrinkData {
   /** Returns texts with their groups, or else why there are none: only --test may have them. */
   private Map<String, List<?>> groups(List<Path> files, String text, String group) {
     try {
-      List<String> rows = new ArrayList<>(column(files, text, "--text-field", _ -> {}));
+      Map<Long, String> rows = new TreeMap<>(column(files, text, "--text-field", _ -> {}));
       if (pairField != null && !pairField.isEmpty()) {
-        Iterator<String> second = column(files, pairField, "--pair-field", _ -> {}).iterator();
-        rows.replaceAll(first -> first + "\n" + second.next());
+        Map<Long, String> second = column(files, pairField, "--pair-field", _ -> {});
+        rows.keySet().retainAll(second.keySet());
+        rows.replaceAll((place, first) -> first + "\n" + second.get(place));
       }
       return Map.of("groups", pairs(rows, column(files, group, "--by", _ -> {})));
     } catch (CorpusException | CommandException e) {
@@ -260,20 +280,24 @@ final class ShrinkData {
         .filter(piece -> !piece.isEmpty());
   }
 
-  private static List<List<String>> pairs(List<String> left, List<String> right) {
-    return IntStream.range(0, Math.min(left.size(), right.size()))
-        .mapToObj(row -> List.of(left.get(row), right.get(row)))
+  private static List<List<String>> pairs(Map<Long, String> left, Map<Long, String> right) {
+    return left.entrySet().stream()
+        .map(row -> List.of(row.getValue(), right.getOrDefault(row.getKey(), "")))
         .filter(pair -> !pair.contains(""))
         .toList();
   }
 
-  private static List<String> column(
+  private static Map<Long, String> column(
       List<Path> files, String name, String option, Consumer<String> doubts)
       throws CommandException {
-    Sample<String> sample = new Sample<>();
+    RowSample<String> sample = new RowSample<>();
+    BiConsumer<String, List<Turn>> add =
+        (row, _) -> {
+          String first = pieces(row).findFirst().orElse("");
+          sample.add(first, first.length());
+        };
     for (Path file : files) {
-      if (!RawText.forEachRow(
-          file, name, option, doubts, (row, _) -> sample.add(pieces(row).findFirst().orElse("")))) {
+      if (!RawText.forEachRow(file, name, option, doubts, add)) {
         throw new CommandException(
             ExitCode.CORPUS,
             "%s has plain text. --pair-field and --by need a table or JSON lines with both fields"
@@ -281,31 +305,5 @@ final class ShrinkData {
       }
     }
     return sample.rows();
-  }
-
-  /** A uniform sample in the order of the file. Equally many rows give the same places. */
-  private static final class Sample<T> {
-    private final Random random = new Random(0);
-    private final List<Long> places = new ArrayList<>();
-    private final Map<Long, T> rows = new TreeMap<>();
-    private long seen;
-
-    void add(T row) {
-      if (seen < MOST_ROWS) {
-        places.add(seen);
-        rows.put(seen, row);
-      } else {
-        long slot = random.nextLong(seen + 1);
-        if (slot < MOST_ROWS) {
-          rows.remove(places.set((int) slot, seen));
-          rows.put(seen, row);
-        }
-      }
-      seen++;
-    }
-
-    List<T> rows() {
-      return List.copyOf(rows.values());
-    }
   }
 }

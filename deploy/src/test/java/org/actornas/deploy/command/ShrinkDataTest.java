@@ -78,7 +78,7 @@ class ShrinkDataTest {
 
   @Test
   void a_sample_of_many_pairs_keeps_each_pair_and_covers_the_file() throws Exception {
-    int count = 2 * ShrinkData.MOST_ROWS;
+    int count = 2 * RowSample.MOST_ROWS;
     String rows =
         IntStream.range(0, count)
             .mapToObj(row -> "%s,%d\n".formatted(row % 7 == 0 ? "" : row, row))
@@ -105,14 +105,44 @@ class ShrinkDataTest {
   }
 
   @Test
-  void a_folder_gives_its_visible_pictures_or_else_its_texts() throws Exception {
+  void a_folder_gives_its_visible_pictures_beside_its_texts() throws Exception {
     file("a/notes.txt", "one\ntwo");
     assertThat(read(folder)).isEqualTo(Map.of("texts", List.of("one", "two")));
 
     Path picture = file("a/cat.JPG", "");
     file("a/._cat.JPG", "");
 
-    assertThat(read(folder)).isEqualTo(Map.of("pictures", List.of(picture.toString())));
+    assertThat(read(folder))
+        .containsEntry("pictures", List.of(picture.toString()))
+        .containsEntry("texts", List.of("one", "two"));
+
+    file("labels.csv", "file,label\ncat.JPG,cat\n");
+
+    assertThat(read(folder)).containsOnlyKeys("pictures", "without_texts");
+  }
+
+  @Test
+  void a_file_of_one_huge_line_is_read_in_parts() throws Exception {
+    List<?> texts = read(file("line.txt", "word ".repeat(500_000))).getOrDefault("texts", List.of());
+
+    assertThat(texts.stream().mapToInt(text -> text.toString().split(" ").length).sum())
+        .isEqualTo(500_000);
+  }
+
+  @Test
+  void long_rows_are_thinned_over_the_whole_file_and_alike_in_each_column() {
+    RowSample<Integer> wide = new RowSample<>(100_000);
+    RowSample<Integer> narrow = new RowSample<>(100_000);
+
+    for (int row = 0; row < 10_000; row++) {
+      wide.add(row, 100);
+      narrow.add(row, 20);
+    }
+
+    assertThat(wide.rows()).hasSizeBetween(700, 1000);
+    assertThat(wide.rows().values().stream().filter(row -> row >= 5000).count())
+        .isBetween(300L, 600L);
+    assertThat(narrow.rows()).containsAllEntriesOf(wide.rows());
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -23,6 +24,9 @@ import org.actornas.text.subword.Subwords;
 /** Reads the text of one file as it is, without splitting it into words. */
 final class RawFile {
   private static final Pattern RECORDS = Pattern.compile("(?i).*\\.(jsonl|ndjson)(\\.gz)?");
+
+  /** A file may be one line, so a very long one comes in parts. */
+  private static final Pattern LINE = Pattern.compile("[^\\r\\n]{1,1000000}");
 
   /** The control characters that not even the output of a terminal has. */
   private static final Pattern CONTROL = Pattern.compile("[\\x01-\\x06\\x0E-\\x19]");
@@ -112,8 +116,12 @@ final class RawFile {
       }
       Misreadings.of(file.toString(), start, false, reading, Text.FIELD_OPTION)
           .ifPresent(reading::reject);
-      for (String line; (line = characters.readLine()) != null; ) {
+      Scanner lines = new Scanner(characters);
+      for (String line; (line = lines.findWithinHorizon(LINE, 0)) != null; ) {
         rows.accept(line, List.of());
+      }
+      if (lines.ioException() != null) {
+        throw lines.ioException();
       }
       return false;
     }
