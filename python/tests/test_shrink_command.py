@@ -29,7 +29,7 @@ from actornas import ConfigurationError
 from actornas._client.launcher import find
 from actornas._shrink import command, packages
 from actornas._shrink.deliver import destination
-from actornas._shrink.libraries.source import Source
+from actornas._shrink.source import Source
 from PIL import Image
 from sentence_transformers import SentenceTransformer
 from timm.models._hub import save_for_hf
@@ -79,6 +79,7 @@ class FolderTest(CommandCase):
         self.assertEqual({*json.loads(printed)}, {"run", "models", "warnings"})
         [record] = json.loads(printed)["models"]
         documented = "folder lines original library bound numbers intervals changes fault method files onnx contents"
+        documented += " command runtimes"
         self.assertEqual({*record}, {*documented.split()})
         self.assertEqual((record["original"]["name"], record["original"]["licence"]), ("given", {"license": "mit"}))
         self.assertLessEqual(record["numbers"]["flops_share"], 0.5)
@@ -341,9 +342,10 @@ class DestinationTest(CommandCase):
 
     def test_the_licence_is_read_from_the_head_of_a_card(self):
         for text, licence in {
-            "---\ntags: []\nlicense:\n- 'cc-by-4.0'\n---\n": {"license": "cc-by-4.0"},
+            "---\ntags: []\nlicense:\n- 'cc-by-4.0'\n---\n": {"license": ["cc-by-4.0"]},
             "---\nlicense: other\nlicense_name: own\n---\n": {"license": "other", "license_name": "own"},
             "# A model\nlicense: none of its business": {},
         }.items():
             (self.home / "README.md").write_text(text)
-            self.assertEqual(Source(str(self.home)).licence(), licence)
+            found = Source(str(self.home)).card()
+            self.assertEqual({key: found[key] for key in found if key != "tags"}, licence)

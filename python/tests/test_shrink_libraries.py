@@ -101,7 +101,9 @@ class TransformersTest(LibraryCase):
         model = transformers.LlamaForCausalLM(transformers.LlamaConfig(vocab_size=20, num_hidden_layers=1, **sizes))
         data, wishes = {"input_ids": torch.randint(20, (16, 6))}, {"equal_layers": True, "bounds": [0.44, 0.34, 0.26]}
 
-        self.assertFalse(prepare(model.eval(), None, data, **wishes).blueprint["by_config"])
+        self.assertRaisesRegex(
+            actornas.ConfigurationError, "with equal layers", prepare, model.eval(), None, data, **wishes
+        )
         self.assertTrue(prepare(model, None, data, at_least={"agreement": 0.9}, **wishes).blueprint["by_config"])
 
     def test_a_backbone_names_the_stages_that_it_has(self):

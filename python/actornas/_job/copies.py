@@ -66,16 +66,20 @@ def like(original: Any, values: Any) -> Any:
     return values.detach().clone()
 
 
-def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor, shares_tokenizers: bool = True) -> Any:
+def copy_of(
+    model: Any,
+    values: Callable[[Any], Any] = lambda tensor: tensor,
+    tokenizers: Callable[[Any], Any] = lambda same: same,
+) -> Any:
     """Returns a copy in evaluation mode, in which a function gives the values of each tensor.
 
     Args:
-        shares_tokenizers: whether it keeps those of the model. A large one takes a second to copy.
+        tokenizers: gives the copy's for each of the model. A large one takes a second to copy.
     """
     # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
     memo = {id(one): like(one, values(one.detach())) for one in tensors_in(model)}
-    attributes = (one for module in model.modules() for one in vars(module).values()) if shares_tokenizers else ()
-    memo |= {id(one): one for one in attributes if hasattr(type(one), "batch_decode")}
+    attributes = (one for module in model.modules() for one in vars(module).values())
+    memo |= {id(one): tokenizers(one) for one in attributes if hasattr(type(one), "batch_decode")}
     with torch.no_grad():
         return deep_copy(model, memo).eval()
 
@@ -100,6 +104,8 @@ def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu
         module.training = type(module) in training
         if getattr(getattr(module, "config", None), "use_cache", False):
             module.config.use_cache = False
+        if "flash" in str(member(module, "config._attn_implementation")):  # it needs a GPU and 16 bits
+            module.config._attn_implementation = "sdpa" if getattr(made, "_supports_sdpa", True) else "eager"
     return _within(made, _NoDropout) if training else made
 
 

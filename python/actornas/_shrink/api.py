@@ -15,7 +15,7 @@ from .._client.launcher import ConfigurationError, find
 from .._client.wording import relative
 from .._job import arguments
 from .._supernet.split import Batch
-from . import packages
+from . import packages, runtimes
 from .errors import QualityError
 from .request import ONNX_RUNTIME, PYTORCH, Fields, Request
 from .results import SmallerModels
@@ -55,6 +55,8 @@ def shrink(
     distill: str | Mapping[str, str] | None = "auto",
     mask: Callable[[Batch], Result] | None = None,
     equal_layers: bool | None = None,
+    runtime: str | Sequence[str] | None = None,
+    trim_vocabulary: bool = False,
     learning_rate: float | None = None,
     minibatches: int = 1000,
     workers: int | None = None,
@@ -88,7 +90,7 @@ def shrink(
         time: The time for everything but scoring such a file, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         test: The data for the numbers `test_*`. Or the path of labelled rows, which get the task's usual score.
-        processor: The tokenizer or processor, if those rows are tagged words, questions, a decoder's texts or pictures.
+        processor: The tokenizer or processor, for `trim_vocabulary` and for labelled tokens or pictures.
         by: Shows what was lost by a column of those rows, or by a function of a row of `train`.
         batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own
             collate function.
@@ -107,6 +109,9 @@ def shrink(
         mask: (batch) -> a tensor [rows, tokens] that is 0 for padding. The default is `attention_mask`.
         equal_layers: Whether all layers of a model of transformers get the same sizes, so that it loads without
             `trust_remote_code`. The default is True with `loss`, and False without it.
+        runtime: Where the saved model must run, as in `"llama.cpp"`. The search keeps to what that can load.
+        trim_vocabulary: Whether to keep only the tokens that the languages of `train` need. The model then needs
+            its own `tokenizer`.
         learning_rate: The rate of AdamW. By default, the call chooses it.
         minibatches: The training of each model, unless `time` is given.
         workers: How many processes work at once. The default is only this one.
@@ -135,6 +140,8 @@ def shrink(
             f"by is {by!r:.80}. It must be a column of a labelled file, or a function of a row if train is a list."
         )
     _check_runtime(latency_runtime)
+    wanted = runtimes.named(runtime)
+    packages.require("ONNX", *packages.ONNX * any(own.reads_onnx for own in wanted))
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     functions = {"loss": loss, "evaluate": evaluate, "outputs": outputs if callable(outputs) else None}
@@ -173,6 +180,8 @@ def shrink(
         distill=distill,
         mask=mask,
         equal_layers=equal_layers,
+        runtimes=wanted,
+        trims_vocabulary=bool(trim_vocabulary),
         batch_size=batch_size,
         collate=collate,
         latency_batch_size=latency_batch_size,

@@ -13,19 +13,22 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from .._client import status_line, submitting
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.wording import relative
 from .._job import arguments, screen
-from . import api, packages
+from . import api, packages, runtimes
 from .deliver import destination
 from .errors import DataError, QualityError
 from .packages import UnfitMachineError
-from .request import Fields, Request
+from .request import ONNX_RUNTIME, PYTORCH, Fields, Request
+from .runtimes import Runtime
+from .source import Source
 from .user_types import Row
 
 if TYPE_CHECKING:
@@ -34,7 +37,10 @@ if TYPE_CHECKING:
     from .results import SmallerModels
 
 # The exit codes of nas.
-_CONFIGURATION, _FAILED, _INTERRUPTED = 3, 5, 130
+_CONFIGURATION, _FAILED, _INTERRUPTED, _OUT_OF_MEMORY = 3, 5, 130, 137
+_OUT_OF_MEMORY_TEXT = (
+    "The device has too little memory. The same command continues. A lower --batch-size or --max-tokens needs less."
+)
 _LEAST_ROWS = 8
 # Python with its libraries and nas, and the copies, gradients and covariances for each weight.
 _FIXED_BYTES, _BYTES_PER_WEIGHT = 1.2e9, 20
@@ -44,6 +50,7 @@ _QUIET_LIBRARIES = {
     "HF_HUB_DISABLE_PROGRESS_BARS": "1",
     "TOKENIZERS_PARALLELISM": "false",
 }
+_UNSHOWN = "core", "run-id", "overwrite", "quiet", "json"
 _WORDING = {
     r'\btime="(\w+)"': r"--time \1",
     r'pass about "(\w+)"': r"pass about \1",
@@ -52,6 +59,8 @@ _WORDING = {
     r"\bpass (flops)\b": r"pass --\1",
     r"\bmax_loss is\b": "--max-loss is",
     r"overwrite=True": "--overwrite",
+    r"trim_vocabulary=True": "--trim-vocabulary",
+    r"\bruntime is\b": "--for is",
     r"as in name='(\w+)'": r"as in --run-id \1",
     r"(With|pass|or) equal_layers=False": r"\1 no --equal-layers",
     r"rows in train": "rows",
@@ -72,7 +81,7 @@ def worded(text: str) -> str:
 
 
 def run(options: Mapping[str, Any], warned: list[str]) -> None:
-    measure, bounds, least, seconds = _checked(options)
+    measure, bounds, least, seconds, wanted = _checked(options)
     out = Path(options["out"])
     folders = (
         [out]
@@ -82,7 +91,10 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
     for folder in folders:
         destination.require_free(folder, options["overwrite"])
     packages.require("nas shrink", "torch", "huggingface_hub", *["cloudpickle"] * bool(options["core"]))
-    packages.require("ONNX", *packages.ONNX * (options["onnx"] or options["latency_runtime"] != "pytorch"))
+    reads_onnx = any(runtime.reads_onnx for runtime in wanted)
+    onnx = options["onnx"] or reads_onnx
+    timed_in = options["latency_runtime"] or (ONNX_RUNTIME if reads_onnx and measure == "latency" else PYTORCH)
+    packages.require("ONNX", *packages.ONNX * (onnx or timed_in != PYTORCH))
     if options["test"] and not os.path.exists(options["test"]):
         raise DataError(
             f"--test {options['test']} does not exist. Name a file of labelled rows, or a folder of pictures."
@@ -103,7 +115,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         measure,
         bounds,
         **given | ({"batch_size": options["batch_size"]} if options["batch_size"] else {}),
-        **{name: options[name] for name in ("latency_batch_size", "latency_runtime", "equal_layers", "seed", "quiet")},
+        **{name: options[name] for name in ("latency_batch_size", "equal_layers", "seed", "quiet")},
         at_least=least,
         max_loss=options["max_loss"],
         labelled=options["test"],
@@ -115,8 +127,12 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         began=time.monotonic(),
         seconds=seconds,
         cluster=options["core"],
-        origin=options["model"],
-        formats=1 + 3 * options["onnx"],
+        latency_runtime=timed_in,
+        runtimes=wanted,
+        trims_vocabulary=options["trim_vocabulary"],
+        origin=_source(options),
+        command=_shown(options),
+        formats=1 + 3 * onnx,
         wording=worded,
     )
     with own_generators(), reusing_memory():
@@ -129,6 +145,17 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
             f"{' '.join(faults)}\nSuch a model is not written, and stays in {relative(models.folder)}. "
             f"To train it on, repeat the command with more --time. To write it as it is, add {again}"
         )
+
+
+def _shown(options: Mapping[str, Any]) -> list[str]:
+    """Returns the given options that shape the model, without the paths of this machine."""
+    words = []
+    for name in (name for name in options["given"] if name not in _UNSHOWN):
+        value = options[name.replace("-", "_")]
+        value = os.path.basename(os.path.abspath(value)) if name in ("data", "test", "out") else value
+        text = ",".join(map(str, value)) if isinstance(value, list) else str(value)
+        words += [f"--{'no-' * (not value)}{name}"] if isinstance(value, bool) else [f"--{name}", text]
+    return words
 
 
 def _save(
@@ -173,14 +200,19 @@ def _print(options: Mapping[str, Any], models: SmallerModels, saved: list[SavedM
     )
 
 
-def _checked(options: Mapping[str, Any]) -> tuple[str, list[float], dict[str, float], float]:
+def _checked(options: Mapping[str, Any]) -> tuple[str, list[float], dict[str, float], float, Sequence[Runtime]]:
     try:
         least = api.least_values(options["agreement"], None)
         shares = {name: options[name] or None for name in ("flops", "parameters", "latency")}
         api.check_loss(options["max_loss"], options["test"])
-        return *api.bounds_of(shares, bool(least or options["max_loss"])), least, arguments.seconds(options["time"])
+        measure, bounds = api.bounds_of(shares, bool(least or options["max_loss"]))
+        return measure, bounds, least, arguments.seconds(options["time"]), runtimes.named(options["for"])
     except ConfigurationError as error:
         raise _UsageError(str(error).replace("seconds above 0, or a text", "a time")) from error
+
+
+def _source(options: Mapping[str, Any]) -> Source:
+    return Source(options["model"], options["trust_remote_code"], options.get("revision"))
 
 
 def _load(options: Mapping[str, Any]) -> Published:
@@ -189,13 +221,14 @@ def _load(options: Mapping[str, Any]) -> Published:
     import torch
 
     from . import libraries
-    from .libraries.source import Source
 
-    source = Source(options["model"], options["trust_remote_code"])
+    source = _source(options)
     library = next((library for library in libraries.ALL if source.config and library.publishes(source)), None)
     if library is None:
         raise ConfigurationError(f"config.json of {source.name} is not that of transformers or timm.")
-    packages.require(source.name, library.name, *["pillow", "torchvision"] * ("pictures" in options))
+    packages.require(
+        source.name, library.name, *["pillow", "torchvision"] * ("pictures" in options and "texts" not in options)
+    )
     if (needed := _FIXED_BYTES + _BYTES_PER_WEIGHT * source.weights()) > options["memory"]:
         raise UnfitMachineError(
             f"{source.name} has about {source.weights() / 1e6:,.0f} million weights, for which shrinking needs "
@@ -205,8 +238,7 @@ def _load(options: Mapping[str, Any]) -> Published:
         torch.empty(1, device=options["device"])
     except Exception as error:
         raise UnfitMachineError(f"--device is {options['device']}, which PyTorch cannot use: {error!s:.200}") from error
-    source.licence()  # a failure of the hub must show before the work
-    source.licence_files()
+    source.small_files()  # a failure of the hub must show before the work
     torch.manual_seed(0)  # the same command must load the same model, also if it lacks an unused layer
     try:
         published = library.open(source, options["max_tokens"])
@@ -222,7 +254,12 @@ def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], 
     """Returns the rows of `train`, and the arguments of shrink() that read them."""
     from .libraries.library import PAIRS, PICTURES, TEXTS
 
-    kind = next(kind for kind in (TEXTS, PAIRS, PICTURES) if kind in options)
+    kind = next(kind for kind in (*published.reads, TEXTS, PAIRS, PICTURES) if kind in options)
+    if PICTURES not in published.reads:  # a folder may have both, and only the model tells which are meant
+        if kind == PICTURES and options.get("without_texts"):
+            raise DataError(options["without_texts"][0])
+        for doubt in options.get("doubts", ()):
+            warn(doubt)
     wanted = {
         TEXTS: "texts. Name a file with lines of text, a table or JSON lines",
         PAIRS: "pairs of texts. Name their two columns or fields with --text-field and --pair-field",
@@ -301,6 +338,11 @@ def _stop_with_nas() -> None:
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # a library must not wait for an answer
 
 
+def _lacks_memory(error: BaseException | None) -> bool:
+    """A check may have taken that for a fault of the model."""
+    return error is not None and ("MemoryError" in type(error).__name__ or _lacks_memory(error.__cause__))
+
+
 def main() -> int:
     warned: list[str] = []
 
@@ -318,7 +360,12 @@ def main() -> int:
         run(options, warned)
     except KeyboardInterrupt:
         return _INTERRUPTED
-    except (SearchError, OSError) as error:
+    except Exception as error:
+        if _lacks_memory(error):
+            print(f"nas: {_OUT_OF_MEMORY_TEXT}", file=sys.stderr)
+            return _OUT_OF_MEMORY
+        if not isinstance(error, (SearchError, OSError)):
+            raise
         with contextlib.suppress(OSError):
             print(f"nas: {worded(str(error))}", file=sys.stderr)
         usual = _CONFIGURATION if isinstance(error, ConfigurationError) else _FAILED

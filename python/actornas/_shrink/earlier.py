@@ -63,7 +63,7 @@ class Place:
 def place_of(request: Request, stem: str, known: inputs.Inputs) -> Place:
     """Follows the runs NAME, NAME-longer-1 and so on, while each has had less time."""
     given, seconds = request.keys.get("run.id"), request.seconds
-    runs = Path(FETCHED if request.cluster else request.keys.get("run.directory", "runs"))
+    runs = _runs(request)
     if seconds is None:
         return Place(given)
     firsts = (run for run in runs.glob(f"{stem}*") if _LONGER not in run.name and _seconds_of(run) < seconds)
@@ -79,6 +79,16 @@ def place_of(request: Request, stem: str, known: inputs.Inputs) -> Place:
     if not (given or earlier):
         return Place(None)
     return Place(name, earlier, seconds <= _seconds_of(runs / name) < math.inf)
+
+
+def layers_of(request: Request, place: Place) -> dict[str, Any]:
+    """Returns the layers.json of the finished run that a call names or trains on, or else nothing."""
+    run = place.earlier.run if place.earlier else _runs(request) / (place.name or "")
+    return dict(model_files.layers_in(run / "best")) if _call_in(run) else {}
+
+
+def _runs(request: Request) -> Path:
+    return Path(FETCHED if request.cluster else request.keys.get("run.directory", "runs"))
 
 
 def _call_in(run: Path) -> dict[str, Any]:

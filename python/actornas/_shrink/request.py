@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import dataclasses
 import os
+import shlex
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from .._supernet.split import Batch
 from .head import Head
+from .runtimes import Runtime
 from .user_types import Model, Result, Row
+
+if TYPE_CHECKING:
+    from .source import Source
+    from .vocabulary.trimming import Trimming
 
 PYTORCH, ONNX_RUNTIME = "pytorch", "onnxruntime"
 
@@ -41,7 +47,10 @@ class Request:
         keys: the configuration that the arguments stand for.
         began: when the call began, by time.monotonic.
         seconds: its time, if it has any.
-        origin: the name or the folder from which nas shrink has loaded the model.
+        keeps_heads: whether a runtime needs heads that together are as wide as the stream.
+        trimming: says how `model` and `collate` relate to the user's, if they have fewer tokens.
+        origin: the place from which nas shrink has loaded the model.
+        command: the options of that command which shape the model.
         formats: the files of each model that nas shrink writes and measures within the time.
         wording: changes what the call says, for the users of that command.
     """
@@ -79,7 +88,12 @@ class Request:
     seconds: float | None = None
     quiet: bool = True
     cluster: str | None = None
-    origin: str | None = None
+    runtimes: Sequence[Runtime] = ()
+    keeps_heads: bool = False
+    trims_vocabulary: bool = False
+    trimming: Trimming | None = None
+    origin: Source | None = None
+    command: Sequence[str] = ()
     formats: int = 0
     wording: Callable[[str], str] = str
 
@@ -87,6 +101,32 @@ class Request:
     def seeks_quality(self) -> bool:
         """Whether the call must find the size itself."""
         return bool(self.at_least or self.max_loss)
+
+    @property
+    def needs_onnx(self) -> bool:
+        return any(runtime.reads_onnx for runtime in self.runtimes)
+
+    @property
+    def reader(self) -> Any:
+        """The tokenizer or the processor that a folder gets beside its model."""
+        return self.trimming.tokenizer if self.trimming and not hasattr(self.model, "tokenizer") else self.processor
+
+    def text(self, model: str) -> str:
+        """Describes the call for a model card."""
+        if self.command:
+            return shlex.join(["nas", "shrink", model, *self.command])
+        goal = {"at_least": dict(self.at_least), "max_loss": self.max_loss}
+        measure = "latency_ms" if self.amounts and self.measure == "latency" else self.measure
+        given: dict[str, object] = {
+            **(goal if self.seeks_quality else {measure: [*(self.amounts or self.bounds)]}),
+            "time": self.seconds,
+            "minibatches": self.keys.get("finals.minibatches"),
+            "equal_layers": self.equal_layers,
+            "runtime": [runtime.name for runtime in self.runtimes],
+            "trim_vocabulary": self.trims_vocabulary,
+            "seed": self.seed,
+        }
+        return f"actornas.shrink(model, {', '.join(f'{name}={own!r}' for name, own in given.items() if own)}, ...)"
 
     @property
     def output_names(self) -> list[str] | None:

@@ -29,6 +29,7 @@ class SmallerModel:
         intervals: the ends of 95 % for the numbers that compare it with the original, and for usual scores.
         changes: for each usual score, the `points` that it differs from the original's, with their `interval`.
         fault: says why it should not be used, if it is ruined or misses the wanted quality.
+        tokenizer: with `trim_vocabulary`, the one that it needs.
         path: the file for `torch.export.load`.
         method: `searched`, or the name of the baseline model that was better, such as `uniform pruning`.
         widths: the channels or heads that each group has kept, by the name of its first layer.
@@ -53,6 +54,7 @@ class SmallerModel:
         self.intervals: dict[str, list[float]] = {}
         self.changes: dict[str, dict[str, Any]] = {}
         self.fault: str | None = None
+        self.tokenizer: Any = None
         self._load = load
 
     @property
@@ -82,7 +84,7 @@ class SmallerModel:
         Args:
             folder: A new or empty folder.
             processor: The tokenizer or the processor of a model of transformers, which is saved beside it.
-            onnx: Whether to add ONNX files with 32 and with 8 bits.
+            onnx: Whether to add ONNX files with 32 and with 8 bits. A `runtime` that reads them gets them anyway.
             overwrite: Whether to replace a model that `save` has written there. After a failure, that model remains.
             force: Whether to write a model that has a `fault`. Its card then says so.
         """

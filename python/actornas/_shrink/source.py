@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
+import fnmatch
 import functools
+import importlib
 import json
 import os
 import re
@@ -12,10 +14,19 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from ..._client.launcher import ConfigurationError
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
 
 _WEIGHTS = "model.safetensors", "pytorch_model.bin"
-_LICENCE_FILES = "LICENSE", "LICENSE.txt", "LICENSE.md", "NOTICE"
+ADAPTER, CARD = "adapter_config.json", "README.md"
+# No other file is passed on. A training leaves its paths, its logs and its data in the same folder.
+TERMS = "*licen[cs]e*", "notice*", "copying*", "use_policy*"
+VOCABULARY = "tokenizer.json", "vocab.*", "merges.txt", "added_tokens.json", "*.model", "*.spm", "bpe.codes"
+TOKENIZER = "tokenizer_config.json", "special_tokens_map.json", "chat_template.*", "normalizer.json", *VOCABULARY
+PROCESSOR = ("*processor_config.json",)
+MODULES = "modules.json", "sentence_*_config.json", "config_sentence_transformers.json", "[0-9]*_*/config.json"
+CONFIGS = "config.json", "generation_config.json"
+_SMALL_FILES = CARD.lower(), *TERMS, *TOKENIZER, *PROCESSOR, *MODULES, *CONFIGS
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,10 +35,17 @@ class Source:
 
     Attributes:
         trusts_code: whether the model's own code runs. None if the user has not said.
+        revision: a branch, a tag or a commit of the hub.
     """
 
     name: str
     trusts_code: bool | None = None
+    revision: str | None = None
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """Those with which a library loads it."""
+        return {"trust_remote_code": bool(self.trusts_code), "revision": self.revision}
 
     @property
     def is_folder(self) -> bool:
@@ -39,14 +57,24 @@ class Source:
         if self.is_folder:
             return True
         with contextlib.suppress(ImportError, ValueError):  # the latter for a folder that is gone
-            return isinstance(self._cached("config.json"), str)
+            return self._snapshot is not None
         return False
+
+    @property
+    def _snapshot(self) -> Path | None:
+        """Its folder in the cache of the hub."""
+        files = map(self._cached, ("config.json", ADAPTER))
+        return next((Path(file).parent for file in files if isinstance(file, str)), None)
+
+    @property
+    def commit(self) -> str | None:
+        return None if self.is_folder or not self._snapshot else self._snapshot.name
 
     def _cached(self, name: str) -> object:
         """Returns the path of a downloaded file, another object for an absent one, and None for an unknown one."""
         import huggingface_hub
 
-        return huggingface_hub.try_to_load_from_cache(self.name, name)
+        return huggingface_hub.try_to_load_from_cache(self.name, name, revision=self.revision)
 
     @functools.cached_property
     def config(self) -> dict[str, Any]:
@@ -56,32 +84,55 @@ class Source:
                 f"{self.name} is no folder, and no name on a model hub, such as distilbert/distilgpt2."
                 + " Of a page's address, give only the owner and the name." * ("://" in self.name)
             )
+        if self.is_folder and self.revision:
+            raise ConfigurationError(f"{self.name} is a folder, which has no revisions. Leave out --revision.")
+        if self.base is not self:
+            return self.base.config
         if (config := self.json("config.json")) is None:
             raise ConfigurationError(
-                f"{self.name} has no config.json. It must be a whole model of transformers, sentence-transformers or "
-                "timm, in the format of PyTorch. Merge an adapter into its model first."
+                f"{self.name} has no config.json. It must be a model of transformers, sentence-transformers or "
+                "timm in the format of PyTorch, or an adapter for one."
             )
         return dict(config)
 
+    @functools.cached_property
+    def base(self) -> Source:
+        """The model with the whole weights. That is another one only if this is nothing but an adapter."""
+        if self._own_file("config.json") or not (file := self._own_file(ADAPTER)):
+            return self
+        adapter = self._parsed(file)
+        if (name := adapter.get("base_model_name_or_path")) in (None, "", self.name):
+            raise ConfigurationError(f"{ADAPTER} of {self.name} must name its model as base_model_name_or_path.")
+        return Source(name, self.trusts_code, adapter.get("revision"))
+
     def json(self, name: str) -> Any:
-        file = self.file(name)
+        return self._parsed(file) if (file := self.file(name)) else None
+
+    def _parsed(self, file: Path) -> Any:
         try:
-            return json.loads(file.read_bytes()) if file else None
+            return json.loads(file.read_bytes())
         except ValueError as error:
-            raise ConfigurationError(f"{name} of {self.name} is no valid JSON: {error}") from error
+            raise ConfigurationError(f"{file.name} of {self.name} is no valid JSON: {error}") from error
 
     def file(self, name: str) -> Path | None:
         """Returns a file, if the model has it. With HF_HUB_OFFLINE, the model has what the cache has."""
+        return self._own_file(name) or (None if self.base is self else self.base.file(name))
+
+    def having(self, name: str) -> Source:
+        """Returns the adapter if it has a file, and otherwise its model."""
+        return self if self._own_file(name) else self.base
+
+    def _own_file(self, name: str) -> Path | None:
         if self.is_folder:
             return self._local_file(name)
         import huggingface_hub
 
         try:
-            return Path(huggingface_hub.hf_hub_download(self.name, name))
+            return Path(huggingface_hub.hf_hub_download(self.name, name, revision=self.revision))
         except Exception as error:
-            if _status(error) == 404 and "Repository" not in type(error).__name__:
+            if _status(error) == 404 and not re.match("Repository|Revision", type(error).__name__):
                 return None
-            if name == "config.json":
+            if name == "config.json" and not (_is_offline() and self._snapshot):
                 raise ConfigurationError(self._refusal(error)) from error
             if _is_offline() or not isinstance(self._cached(name), (str, type(None))):
                 return None
@@ -115,12 +166,14 @@ class Source:
         if not self.is_folder and _is_offline() and self._cached(name) is None:
             raise ConfigurationError(
                 f"HF_HUB_OFFLINE is set, and the cache does not know whether {self.name} has {name}. Unset it. "
-                f"If the cache has the whole model, name its folder: {Path(str(self._cached('config.json'))).parent}"
+                f"If the cache has the whole model, name its folder: {self._snapshot}"
             )
 
     def _refusal(self, error: BaseException) -> str:
         if "Gated" in type(error).__name__:
             return f"{self.name} is gated. Accept its terms on its page of the model hub, and run: hf auth login"
+        if self.revision and "Repository" not in type(error).__name__ and _status(error) in (403, 404):
+            return f"The model hub offers no revision {self.revision} of {self.name}. Name a branch, a tag or a commit."
         if _status(error) in (401, 403, 404):
             return (
                 f"There is no folder {self.name}, and the model hub offers you no model of that name. "
@@ -138,7 +191,7 @@ class Source:
         width = 2 if "16" in str(self.config.get("dtype") or self.config.get("torch_dtype")) else 4
         for name in _WEIGHTS:
             with contextlib.suppress(Exception):
-                return self._size(name) // width
+                return self.base._size(name) // width
             with contextlib.suppress(Exception):
                 return int(self.json(f"{name}.index.json")["metadata"]["total_size"]) // width
         return 0
@@ -150,7 +203,7 @@ class Source:
 
         if isinstance(cached := self._cached(name), str):
             return os.path.getsize(cached)
-        return hub.get_hf_file_metadata(hub.hf_hub_url(self.name, name)).size or 0
+        return hub.get_hf_file_metadata(hub.hf_hub_url(self.name, name, revision=self.revision)).size or 0
 
     def require_trust(self) -> None:
         if not self.trusts_code:
@@ -159,24 +212,57 @@ class Source:
                 "Read that code, and if you trust it, add --trust-remote-code."
             )
 
-    def licence(self) -> dict[str, str]:
-        """Returns the fields of the model card that name the licence."""
-        card = self._terms("README.md")
-        head = re.match(r"\s*---\n(.*?)\n---", card.read_text("utf-8-sig", "replace") if card else "", re.DOTALL)
-        fields = re.findall(r"(?m)^(license(?:_name|_link)?):\s*(?:- +)?(\S.*)", head[1] if head else "")
-        return {name: value.strip("\"' ") for name, value in fields}
+    def small_files(self) -> dict[str, Path]:
+        """Returns those that a smaller model may inherit, by their names."""
+        own = self._small_files() if self.is_folder else _of_hub(self)
+        return own if self.base is self else self.base.small_files() | own
 
-    def licence_files(self) -> list[Path]:
-        return [file for name in _LICENCE_FILES if (file := self._terms(name))]
+    def _small_files(self) -> dict[str, Path]:
+        names = matching(self._names(), _SMALL_FILES)
+        return {name: file for name in names if (file := self._own_file(name))}
 
-    def _terms(self, name: str) -> Path | None:
-        return self.file(name) if self.is_folder else _of_hub(self.name, name)
+    def _names(self) -> list[str]:
+        if folder := Path(self.name) if self.is_folder else _is_offline() and self._snapshot:
+            files = (*folder.glob("*"), *folder.glob("*/config.json"))
+            return [file.relative_to(folder).as_posix() for file in files if file.is_file()]
+        import huggingface_hub
+
+        try:
+            return list(huggingface_hub.list_repo_files(self.name, revision=self.revision))
+        except Exception as error:
+            raise ConfigurationError(
+                f"The files of {self.name} cannot be listed ({error!r:.120}). Check the network. "
+                "If the cache has the whole model, set HF_HUB_OFFLINE=1."
+            ) from error
+
+    def card(self) -> dict[str, Any]:
+        """Returns the metadata of the model card. Those of an adapter add to its model's."""
+        hub, yaml = map(importlib.import_module, ("huggingface_hub", "yaml"))
+        inherited, file = {} if self.base is self else self.base.card(), self.small_files().get(CARD)
+        text = file.read_text("utf-8-sig", "replace") if file else ""
+        if not text.lstrip().startswith("---"):
+            return inherited
+        try:
+            return inherited | dict(hub.ModelCard(text, ignore_metadata_errors=True).data.to_dict())
+        except (ValueError, TypeError, yaml.YAMLError) as error:
+            warn(f"The head of {CARD} of {self.name} is no valid YAML, so its licence is unknown: {error!s:.120}")
+            return inherited
+
+
+def matching(names: Iterable[str], patterns: Iterable[str]) -> list[str]:
+    """Ignores the case. A star stands for no slash."""
+    depths = {pattern: pattern.count("/") for pattern in patterns}
+    return [
+        name
+        for name in names
+        if any(name.count("/") == depth and fnmatch.fnmatchcase(name.lower(), own) for own, depth in depths.items())
+    ]
 
 
 @functools.cache
-def _of_hub(model: str, name: str) -> Path | None:
+def _of_hub(source: Source) -> dict[str, Path]:
     """The command asks before its work, and a failure of the hub must not end it afterwards."""
-    return Source(model).file(name)
+    return source._small_files()
 
 
 def _is_offline() -> bool:

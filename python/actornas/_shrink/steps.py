@@ -16,6 +16,7 @@ from .distil.distillation import Teacher
 from .distil.students import Students
 from .job import Job
 from .labelled.scoring import Scoring, task_of, without_tested
+from .libraries import adapters, serving
 from .plan import Plan
 from .repair import least_squares, sharing
 from .repair.calibration import readers_of
@@ -30,6 +31,7 @@ from .split.data import without_repeats
 from .trace import amounts
 from .trace.original import Original
 from .trace.preparation import Prepared, prepare
+from .vocabulary import choice
 
 # Groups without a repair are ordered on so many batches, but in at most this share of the calibration's time.
 _BATCHES_WITH_GRADIENTS, _TIME_FOR_GRADIENTS = 12, 0.15
@@ -40,6 +42,7 @@ def shrink(request: Request) -> SmallerModels:
     with step("tracing and measuring the model", quiet):
         original, scoring = split(request)
         run = launch.Run.of(original, scoring)
+        original, scoring, remark = with_vocabulary(original, scoring, run)
         prepared, timer = trace(original, run.place.earlier)
     if scoring:
         with step(f"scoring the original on {scoring.name}", quiet), _untimed(original):
@@ -50,7 +53,7 @@ def shrink(request: Request) -> SmallerModels:
     if request.formats:
         remarks.require_folder(prepared)
     remarks.warn_of_limits(prepared)
-    launch.announce(prepared, chosen)
+    launch.announce(prepared, chosen, remark)
 
     if run.place.earlier:
         students, start = designs.continued(prepared, chosen, run.place.earlier)
@@ -69,7 +72,7 @@ def shrink(request: Request) -> SmallerModels:
     del students, launched  # the repair has the largest tensors
 
     with step("measuring the chosen models", quiet):
-        return delivery.models(prepared, timer, scoring, start.space, trials, trained, calibrated, notes)
+        return delivery.models(prepared, timer, scoring, start.space, trials, trained, calibrated, [*remark, *notes])
 
 
 @contextlib.contextmanager
@@ -82,6 +85,7 @@ def _untimed(original: Original) -> Iterator[None]:
 
 def split(request: Request) -> tuple[Original, Scoring | None]:
     """Returns the model with its rows, and the labelled ones. Finds the faults that show without a trace."""
+    request = serving.fitted(dataclasses.replace(request, model=adapters.merged(request.model)))
     library = libraries.of(request.model)
     request = library.with_defaults(request) if library else request
     data, task = without_repeats(request.data), task_of(request, request.head) if request.labelled else None
@@ -90,6 +94,19 @@ def split(request: Request) -> tuple[Original, Scoring | None]:
     original.check()
     remarks.warn_of_few_rows(original)
     return original, Scoring(original, task) if task else None
+
+
+def with_vocabulary(
+    original: Original, scoring: Scoring | None, run: launch.Run
+) -> tuple[Original, Scoring | None, list[str]]:
+    """Trims the vocabulary, or else finds out what that would gain. Returns a note on either."""
+    if not original.request.trims_vocabulary:
+        return original, scoring, [*filter(None, [choice.advice(original)])]
+    plan.require_time(original)
+    trimmed, note = choice.trimmed(original, earlier.layers_of(original.request, run.place))
+    if scoring:
+        scoring.trimming = trimmed.request.trimming
+    return trimmed, scoring, [note]
 
 
 def trace(original: Original, before: earlier.Earlier | None = None) -> tuple[Prepared, Timer]:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import dataclasses
-import json
+import importlib
 import re
 from pathlib import Path
 from typing import Any
 
 from ..._job import table
+from .. import runtimes
 
 _CLOSENESS = "agreement", "distance", "loss"
 _COSTS = "flops", "parameters", "latency", "latency_ms"
@@ -56,11 +57,13 @@ def _ranged(value: float | None, ends: list[float] | None, form: str) -> str:
 
 
 def _costs(files: list[dict[str, Any]]) -> list[list[str]]:
-    usual = files[0]["latency_ms"]
-    rows = [["model", "format", "size", *(f"ms for {n} row{'s' * (n != '1')}" for n in usual)]]
+    """A factor compares with the original in the same format."""
+    usual = {file["format"]: file for file in reversed(files)}
+    rows = [["model", "format", "size", *(f"ms for {n} row{'s' * (n != '1')}" for n in files[0]["latency_ms"])]]
     for file in files:
+        rival = usual[file["format"]]
         times = (
-            table.short(own) + f" ({usual[count] / own:.1f}x)" * (file is not files[0])
+            table.short(own) + f" ({rival['latency_ms'][count] / own:.1f}x)" * (file is not rival)
             for count, own in file["latency_ms"].items()
         )
         rows.append([file["model"], file["format"], _size(file["bytes"]), *times])
@@ -71,11 +74,9 @@ def _size(count: int) -> str:
     return f"{count / 1e3:.0f} kB" if count < 1e6 else f"{count / 1e6:,.{int(count < 1e7)}f} MB"
 
 
-def card(record: dict[str, Any], lines: list[str]) -> str:
-    """Returns README.md for the content of shrink.json."""
+def card(record: dict[str, Any], lines: list[str], folder: runtimes.Folder, inherited: dict[str, Any]) -> str:
+    """Returns README.md for the content of shrink.json. `inherited` has the metadata of the original's card."""
     original, numbers, licence = record["original"], record["numbers"], record["original"]["licence"]
-    head = {**licence, "base_model": original["name"] if original["is_published"] else None}
-    head |= {"library_name": record["library"], "tags": ["pruning", "distillation"]}
     shown = [name for name in numbers if name in original["numbers"] and name.removesuffix("_share") not in _COSTS]
     qualities = [
         [
@@ -95,26 +96,31 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
         for name, title in {"flops": "FLOPs for a row", "parameters": "parameters"}.items()
     ]
     named = licence.get("license_name") or licence.get("license")
-    terms = f"The original has the licence {_code(named)}." if named else "The original's files name no licence."
+    names = " and ".join(map(_code, named if isinstance(named, list) else [named]))
+    terms = f"The original has the licence {names}." if named else "The original's files name no licence."
+    revision = f" Its revision was {_code(original['revision'])}." if original["revision"] else ""
     parts = [
-        "\n".join(["---", *(f"{key}: {json.dumps(value)}" for key, value in head.items() if value), "---"]),
         f"# A smaller {_code(original['name'])}",
-        "actor-nas has removed channels or layers of the original, and distilled the original into the rest.",
+        "actor-nas has removed channels or layers of the original, and distilled the original into the rest."
+        + revision,
+        _block("text", [record["command"]]),
+        *["It has fewer tokens, so use only its own tokenizer. It suits only the languages of its data."]
+        * folder.is_trimmed,
         *([f"**Warning.** {record['fault']}"] if record["fault"] else []),
         f"{terms} This model is derived from its weights, so read its terms before you share this one.",
         "## Use",
-        "\n".join(
-            ["Run this in the folder above this one. It does not need actor-nas.", "", "```python", *lines, "```"]
-        ),
+        "Run this in the folder above this one. It does not need actor-nas.",
+        _block("python", lines),
     ]
     if record["library"] != "timm" and any("trust_remote_code" in line for line in lines):
         parts += [
             "Loading needs `trust_remote_code`. Do not pass `ignore_mismatched_sizes`, which gives random weights."
         ]
     if onnx := record.get("onnx"):
-        inputs, outputs = (", ".join(map(_code, onnx[side])) for side in ("inputs", "outputs"))
+        inputs, outputs = (", ".join(map(_code, _without_layers(onnx[side]))) for side in ("inputs", "outputs"))
         parts += [f"The ONNX files take {inputs}, and return {outputs}."]
     parts += [
+        *_runtimes(folder),
         "## Measurements",
         f"{record['method']} The intervals have 95 %.",
         "On other kinds of data, the model may be far worse than the original.",
@@ -122,11 +128,47 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
         _table(_qualities(record["files"])),
         _table(_costs(record["files"])),
     ]
-    return "\n\n".join(parts) + "\n"
+    text = "\n\n".join(parts) + "\n"
+    return _with_metadata(text, record, folder, inherited) if record["library"] or inherited else text
 
 
-def _code(text: str) -> str:
-    return "`" + re.sub(r"[`|\s]", " ", text) + "`"
+def _with_metadata(text: str, record: dict[str, Any], folder: runtimes.Folder, inherited: dict[str, Any]) -> str:
+    hub, original = importlib.import_module("huggingface_hub"), record["original"]
+    data = hub.ModelCardData(
+        **original["licence"],
+        base_model=original["name"] if original["is_published"] else None,
+        library_name=record["library"],
+        pipeline_tag=inherited.get("pipeline_tag") or folder.task,
+        tags=["pruning", "distillation", *["onnx"] * ("onnx" in record)],
+    )
+    return str(hub.ModelCard(f"---\n{data.to_yaml()}\n---\n\n{text}"))
+
+
+def _without_layers(names: list[str]) -> list[str]:
+    return [*dict.fromkeys(re.sub(r"^(past_key_values|present)\.\d+", r"\1.N", name) for name in names)]
+
+
+def _runtimes(folder: runtimes.Folder) -> list[str]:
+    """Leaves out those that would not serve the original either."""
+    best = runtimes.Folder(folder.library, folder.task, folder.pooling)
+    found = {runtime: runtime.obstacle(folder) for runtime in runtimes.ALL if not runtime.obstacle(best)}
+    rows = [[runtime.title, f"no, because {obstacle}" if obstacle else "yes"] for runtime, obstacle in found.items()]
+    parts = ["## Where it runs", _table([["runtime", "loads this folder"], *rows])]
+    if len(rows) > 1:
+        parts += ["Each but ONNX Runtime must know the original's architecture. `nas shrink --for` names others."]
+    for runtime in (runtime for runtime, obstacle in found.items() if not obstacle):
+        if lines := runtime.lines(folder):
+            parts += [f"### {runtime.title}", _block(runtime.language, lines)]
+    return parts
+
+
+def _block(language: str, lines: list[str]) -> str:
+    fence = "`" * max([3, *(len(run) + 1 for line in lines for run in re.findall("`+", line))])
+    return "\n".join([fence + language, *lines, fence])
+
+
+def _code(text: object) -> str:
+    return "`" + re.sub(r"[`|\s]", " ", str(text)) + "`"
 
 
 def _table(rows: list[list[str]]) -> str:

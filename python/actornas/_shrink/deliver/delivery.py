@@ -94,6 +94,9 @@ def models(
         model._save, model.intervals, model.changes = functools.partial(saver.save, own), own.intervals, own.changes
         if one.build:
             model._build = one.build
+        if request.trimming:
+            model.tokenizer = request.trimming.tokenizer
+            _store_tokenizer(model.tokenizer, folder)
         model.repaired = _repaired(space, trials, one.bound, folder)
         model.fault = assessor.fault(own, model, one.entrant["numbers"], choice, calibrated_rows or 0)
         write_latency(folder, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
@@ -201,6 +204,12 @@ def _store_outputs(prepared: Prepared, folder: Path, module: torch.nn.Module) ->
             train.take(train.rows_of(0, 0, original.data.batch_size)[: original.checked_rows]), torch.device("cpu")
         )
         reference.write(folder, module, lambda copy: original.task.loss(copy, batch))
+
+
+def _store_tokenizer(tokenizer: Any, folder: Path) -> None:
+    """A model from `restore` needs it. A stored run may be read-only."""
+    if os.access(folder, os.W_OK) and not (folder / "tokenizer" / "tokenizer.json").exists():
+        tokenizer.save_pretrained(folder / "tokenizer")
 
 
 def _traced(prepared: Prepared, folder: Path) -> Network:

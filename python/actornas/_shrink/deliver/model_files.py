@@ -32,6 +32,7 @@ class Description:
         rows: the rows of the traced call.
         untraced: the parameters that it has beyond those of the trace.
         goal: the `amounts` or the `at_least` that the user has given in the place of shares.
+        vocabulary: the tokens that it has kept, if it has lost any.
     """
 
     blueprint: blueprints.Blueprint | None
@@ -40,10 +41,11 @@ class Description:
     rows: int
     untraced: float
     goal: Mapping[str, Sequence[float] | Mapping[str, float]]
+    vocabulary: str | None = None
 
     def of(self, elastic: Elastic, shape: Shape, tensors: Mapping[str, torch.Tensor]) -> dict[str, Any]:
         widths = {group: shape.widths[group] for group in elastic.groups_in(shape.skipped)}
-        described = {
+        described: dict[str, Any] = {
             "widths": widths,
             "skipped": sorted(shape.skipped),
             "channels": {group: elastic.channels(group, width) for group, width in widths.items()},
@@ -58,6 +60,8 @@ class Description:
         }
         if self.blueprint:
             described["module"] = blueprints.recipe(self.blueprint, shape)
+        if self.vocabulary:
+            described["vocabulary"] = self.vocabulary
         if elastic.program.types:
             described["types"] = elastic.program.types
         return described

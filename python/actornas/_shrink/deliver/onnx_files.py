@@ -1,14 +1,16 @@
-"""Writes a traced model in the format ONNX, quantizes it to 8 bits, and runs it in ONNX Runtime."""
+"""Writes a model in the format ONNX, quantizes it to 8 bits, and runs it in ONNX Runtime."""
 
 from __future__ import annotations
 
 import contextlib
 import dataclasses
 import importlib
+import inspect
 import io
 import logging
+import re
 import warnings
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -16,17 +18,22 @@ import torch
 from torch.utils import _pytree as pytree
 
 from ..._job.calls import Call
+from ..._job.outputs import agree
 from ..._supernet.torch_tensors import COARSE
+from .. import libraries
 from ..trace.mappings import plain_call
 from ..trace.network import Network
-from ..trace.padding import named
+from ..trace.padding import named, rule_for
 from ..trace.preparation import Prepared
 from ..trace.tracing import Program, Ref, needed
-from ..user_types import Leaf
+from ..user_types import Leaf, Model
 from . import export
+from .onnx_texts import IDS, MASK, PAST, POSITIONS, PRESENT, TYPES, Interface, usual_value
 
 # The format allows 2 GB in one file.
 _LARGEST_FILE = 1_900_000_000
+# The oldest version that PyTorch writes, and so the one that most runtimes read.
+_OPSET = 18
 
 
 class Format:
@@ -40,9 +47,13 @@ class Format:
     def __init__(self, prepared: Prepared, leaves: list[Leaf]) -> None:
         """The leaves are those of any result of the model."""
         self._prepared, program = prepared, prepared.space.elastic.program
-        given = prepared.goal.padding.arguments
+        self._model = model = prepared.original.given
+        self._library = libraries.of(model)
+        usual = self._library.onnx_names(model) if self._library else {}
+        # The labels of a decoder are often the very tensor of its input.
+        given = rule_for(model, prepared.example.each(torch.Tensor.detach), None).arguments
         self.inputs = [
-            name if name.isidentifier() and given.count(name) == 1 else f"input_{place}"
+            usual.get(name, name) if name.isidentifier() and given.count(name) == 1 else f"input_{place}"
             for place, name in enumerate(given)
         ]
         paths = {id(tensor): path for path, tensor in named(pytree.tree_unflatten(leaves, program.output_form))}
@@ -52,10 +63,24 @@ class Format:
             if isinstance(output, Ref) and output.name not in program.inputs
         ]
         self.outputs: dict[int, str] = {}
+        self._paths: dict[str, str] = {}
         for place in [place for place in computed if leaves[place].dim()] or computed:
             path = paths[id(leaves[place])]
             is_free = path[:1].isalpha() and path not in (*self.inputs, *self.outputs.values())
-            self.outputs[place] = path if is_free else f"output_{place}" if path else "output"
+            name = path if is_free else f"output_{place}" if path else "output"
+            self.outputs[place] = self._paths[path] = usual.get(name, name)
+
+    @property
+    def has_interface(self) -> bool:
+        """Whether its modules get the hub's interface for tokens."""
+        return bool(self._library) and Interface.suits(self._model, self._prepared.example, self.inputs)
+
+    def write_module(self, module: Model, file: Path, tokenizer: Any) -> None:
+        known = {IDS, MASK, *self.inputs, *getattr(tokenizer, "model_input_names", ())}
+        writes = hasattr(module, "can_generate") and module.can_generate()
+        takes_types = TYPES in self.inputs or (TYPES in inspect.signature(module.forward).parameters and not writes)
+        inputs = [name for name in (IDS, MASK, *[TYPES] * takes_types, POSITIONS) if name in known]
+        write_interface(Interface(module, self._prepared.example, inputs, self._paths, writes).eval(), file)
 
     def write(self, network: Network, file: Path) -> None:
         part = network.part(network.whole)
@@ -64,17 +89,18 @@ class Format:
         part = dataclasses.replace(part, steps=needed(part.steps, results)[0], outputs=results, output_form=form)
         with _silenced():
             traced = export.traced(Network.sharing(part), part, self._prepared.example)
-            names = {"input_names": self.inputs, "output_names": [*self.outputs.values()]}
-            exporter: Any = torch.onnx.export
-            made = exporter(traced, dynamo=True, verbose=False, **names)
-            for unused in [entry for entry in made.model.graph.inputs if not entry.uses()]:
-                made.model.graph.inputs.remove(unused)
-            made.save(file, external_data=sum(tensor.nbytes for tensor in part.tensors.values()) > _LARGEST_FILE)
+            made = _converted(traced, self.inputs, [*self.outputs.values()])
+            order = [*inspect.signature(self._model.forward).parameters, IDS, MASK, TYPES]
+            entries = [entry for entry in made.graph.inputs if entry.uses()]
+            made.graph.inputs.clear()
+            made.graph.inputs.extend(sorted(entries, key=lambda own: [*order, own.name].index(own.name)))
+            _save(made, file)
 
     def quantize(self, file: Path, target: Path, calls: Iterable[Call]) -> None:
         """Convolutions gain only with fixed ranges, which the calls give. Other layers find theirs as they run."""
         tools, elastic = importlib.import_module("onnxruntime.quantization"), self._prepared.space.elastic
         model = importlib.import_module("onnx").load(file)
+        shapes = {own.name: [dim.dim_value for dim in own.type.tensor_type.shape.dim] for own in model.graph.input}
         del model.graph.value_info[:]  # the quantizer transposes some weights, and keeps their noted shapes
         # With all 8 bits in the weights, the sums overflow on processors without VNNI.
         options = {"per_channel": True, "reduce_range": True, "use_external_data_format": _size(file) > _LARGEST_FILE}
@@ -82,17 +108,95 @@ class Format:
         convolved = sum(costs.get(step.name, 0) for step in elastic.program.steps if step.kind.startswith("conv"))
         with _silenced():
             if convolved > sum(costs.values()) / 2:
-                reader = _Reader(self.fed([entry.name for entry in model.graph.input], call) for call in calls)
+                reader = _Reader(self.fed(shapes, call) for call in calls)
                 tools.quantize_static(model, target, reader, activation_type=tools.QuantType.QUInt8, **options)
             else:
                 tools.quantize_dynamic(model, target, ["MatMul", "Gather", "LSTM"], **options)
 
-    def fed(self, names: Iterable[str], call: Call) -> dict[str, Any]:
-        tensors = dict(zip(self.inputs, call.tensors()))
-        return {
-            name: (tensor.float() if (tensor := tensors[name]).dtype in COARSE else tensor).cpu().numpy()
-            for name in names
+        if options["use_external_data_format"]:  # the quantizer gives the file of the weights another name
+            written = (ir := importlib.import_module("onnx_ir")).load(target)
+            ir.external_data.load_to_model(written)
+            target.with_name(f"{target.name}.data").unlink()
+            _save(written, target)
+
+    def fed(self, shapes: Mapping[str, Sequence[Any]], call: Call) -> dict[str, Any]:
+        """Returns the values for the inputs of a file."""
+        given = dict(zip(self.inputs, call.tensors()))
+        tensors = {
+            name: given[name] if name in given else usual_value(name, shapes[name], given[IDS]) for name in shapes
         }
+        return {name: (own.float() if own.dtype in COARSE else own).cpu().numpy() for name, own in tensors.items()}
+
+
+@torch.no_grad()
+def write_interface(interface: Interface, file: Path) -> None:
+    """Checks the file for the sizes at which a trace goes wrong: a single row or token, and an empty cache."""
+    with _silenced():
+        _save(_converted(interface.exported(), interface.inputs, interface.outputs), file)
+    session = opened(file)
+    for sizes in (3, 7, 0), (1, 1, 5):
+        tensors = interface.example(*sizes)
+        found = session.run(None, {name: tensor.numpy() for name, tensor in zip(interface.inputs, tensors)})
+        # Nothing reads what a decoder computes for the padding at its beginning.
+        if not agree(*([own[:2] for own in one] for one in (map(torch.from_numpy, found), interface(tensors)))):
+            raise ValueError(f"With {sizes[1]} tokens, the file computes something else than the model")
+
+
+def _converted(traced: Any, inputs: list[str], outputs: list[str]) -> Any:
+    """Returns a model of onnx_ir with the usual names of axes, and without the paths of this machine."""
+    exporter: Any = torch.onnx.export
+    options = {"input_names": inputs, "output_names": outputs, "opset_version": _OPSET}
+    model = exporter(traced, dynamo=True, verbose=False, **options).model
+    graph, axes = model.graph, dict[str, str]()
+    has_cache = any(name.startswith(PAST) for name in inputs)
+    for entry in (*graph.inputs, *(own for own in graph.outputs if own.name.startswith(PRESENT))):
+        for place, dim in enumerate(entry.shape):
+            if not isinstance(dim, int):
+                axes.setdefault(str(dim), _axis(entry.name, place, len(entry.shape), has_cache))
+    nodes = [*graph.all_nodes()]
+    values = [*graph.inputs, *graph.initializers.values(), *(value for node in nodes for value in node.outputs)]
+    for holder in (model, graph, *nodes, *values):
+        holder.metadata_props.clear()
+
+    def renamed(dim: str) -> str:
+        return axes.get(dim) or re.sub(r"\w+", lambda word: axes.get(word[0], word[0]), dim)
+
+    for value in (value for value in values if value.shape is not None):
+        value.shape = type(value.shape)(
+            [dim if isinstance(dim, int) else dim.value and renamed(dim.value) for dim in value.shape]
+        )
+    return model
+
+
+def _axis(name: str, place: int, rank: int, has_cache: bool) -> str:
+    if not place:
+        return "batch_size" if name in (IDS, "pixel_values") or "input" not in name[:5] else f"{name}_rows"
+    if name.startswith(PAST):
+        return "past_sequence_length"
+    if has_cache and name.startswith((MASK, PRESENT)):
+        return "total_sequence_length"
+    if rank == 4:
+        return ("num_channels", "height", "width")[place - 1]
+    return f"{'decoder_' * name.startswith(('decoder_', 'labels'))}sequence_length" if place == 1 else f"{name}_{place}"
+
+
+def _save(model: Any, file: Path) -> None:
+    is_large = sum(value.const_value.nbytes for value in model.graph.initializers.values()) > _LARGEST_FILE
+    importlib.import_module("onnx_ir").save(model, file, external_data=weights_of(file).name if is_large else None)
+
+
+def weights_of(file: Path) -> Path:
+    """Returns the file beside a large one that has its weights."""
+    return file.with_name(f"{file.name}_data")
+
+
+def opened(file: Path) -> Any:
+    runtime = importlib.import_module("onnxruntime")
+    options = runtime.SessionOptions()
+    options.intra_op_num_threads, options.log_severity_level = torch.get_num_threads(), 3
+    # Sessions take turns, and the waiting threads of one would slow the next.
+    options.add_session_config_entry("session.force_spinning_stop", "1")
+    return runtime.InferenceSession(str(file), options, providers=["CPUExecutionProvider"])
 
 
 class _Reader:
@@ -107,17 +211,13 @@ class Session:
     """A file in ONNX Runtime on the CPU. It is called like the model, and returns leaves by their places."""
 
     def __init__(self, form: Format, file: Path) -> None:
-        runtime = importlib.import_module("onnxruntime")
-        options = runtime.SessionOptions()
-        options.intra_op_num_threads, options.log_severity_level = torch.get_num_threads(), 3
-        # Sessions take turns, and the waiting threads of one would slow the next.
-        options.add_session_config_entry("session.force_spinning_stop", "1")
-        self._session = runtime.InferenceSession(str(file), options, providers=["CPUExecutionProvider"])
-        self._form, self.bytes = form, _size(file)
-        self.inputs = [entry.name for entry in self._session.get_inputs()]
+        self._session, self._form, self.bytes = opened(file), form, _size(file)
+        self.inputs = {entry.name: entry.shape for entry in self._session.get_inputs()}
+        self.outputs = [entry.name for entry in self._session.get_outputs()]
 
     def __call__(self, *args: Any, **kwargs: Any) -> dict[int, torch.Tensor]:
-        results = self._session.run(None, self._form.fed(self.inputs, plain_call(args, kwargs)))
+        fed = self._form.fed(self.inputs, plain_call(args, kwargs))
+        results = self._session.run([*self._form.outputs.values()], fed)
         return dict(zip(self._form.outputs, map(torch.from_numpy, results)))
 
 
@@ -147,7 +247,7 @@ class Served(torch.nn.Module):
 
 def _size(file: Path) -> int:
     """Counts the weights that lie beside a large file too."""
-    return sum(path.stat().st_size for path in (file, file.with_name(f"{file.name}.data")) if path.exists())
+    return sum(path.stat().st_size for path in (file, weights_of(file)) if path.exists())
 
 
 @contextlib.contextmanager

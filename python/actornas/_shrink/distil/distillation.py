@@ -22,11 +22,13 @@ from ..trace.network import Network
 from ..trace.padding import Masks, Padding
 from ..trace.tracing import Program, Step, call_of
 from ..user_types import Leaf, Result
+from ..vocabulary.resplitting import Divided, Resplit
 from .augmentation import Augmentation
 from .distance import Comparison
 from .optimizers import steps_of
 
 _WARM_UP = 10
+_SPLIT_EVERY = 4
 _CACHED_BYTES = 1 << 28
 # With a loss, the streams guide only the first steps. Later ones can use the outputs that the teacher remembers.
 _STEPS_WITH_STREAMS = 300
@@ -42,12 +44,14 @@ class Goal:
 
     Attributes:
         task: without a loss of the user's, its `loss` only calls the model.
+        splitting: divides some words of a batch, as a smaller vocabulary does with those that the data lacks.
     """
 
     task: Task
     comparison: Comparison
     padding: Padding = dataclasses.field(default_factory=Padding)
     has_loss: bool = True
+    splitting: Resplit | None = None
 
     def weight_of_streams(self, done: int) -> float:
         if self.has_loss:
@@ -244,6 +248,9 @@ class Teacher:
             loss = goal.task.loss(part := Part(student, goal.padding, batch, sums, self.products), batch)
             if distils and (distance := self._distance(part.passes[0], batch, done)) is not None:
                 loss = (loss + distance) / 2
+        elif goal.splitting and done % _SPLIT_EVERY == _SPLIT_EVERY - 1:
+            if (loss := self._split_distance(student, batch, goal.splitting(batch))) is None:
+                return 0.0
         else:
             masks = goal.padding.masks(call := self.call(batch), batch)
             own = run(student, augmentation(call, masks) if augmentation else call, masks, sums, self.products)
@@ -267,6 +274,18 @@ class Teacher:
         if distance is None:
             return None
         return distance + self.goal.weight_of_streams(done) * _stream_error(own.streams, original.streams)
+
+    def _split_distance(self, student: Network, batch: Batch, divided: Divided) -> Result:
+        """The student reads the parts of the words that the original reads whole."""
+
+        def answer(network: Network, given: Batch) -> tuple[Result, Masks]:
+            masks = self.goal.padding.masks(call := self.call(given), given)
+            return self.outputs(run(network, call, masks, (), self.products).leaves, given), masks
+
+        with torch.no_grad():
+            target, masks = answer(self.network, batch)
+        own = divided.aligned(answer(student, divided.batch)[0], self.goal.comparison)
+        return self.goal.comparison.distance(own, target, masks)
 
     def effect(self, network: Network, batch: Batch) -> Result:
         """Returns the user's loss of a network with the original's weights, or else its `probe`."""

@@ -60,10 +60,14 @@ class Perplexity(Task):
         return {tuple(ids[start : start + _PIECE]) for start in range(len(ids) - _PIECE + 1)}
 
     def scored(self, examples: Sequence[Example], runner: Runner) -> Scored:
+        """A model with fewer tokens pays for all parts of each of the original's, so both scores compare."""
         rows, losses = [one.label for one in examples], torch.zeros(len(examples))
+        ends = [[*range(len(row))] for row in rows]
+        for place, (tokens, _, lasts) in enumerate(map(runner.resplit, rows) if runner.resplit else ()):
+            ends[place] = [last for last in lasts if last < len(tokens)] or [0]
+            rows[place] = tokens[: ends[place][-1] + 1]
         for place, (logits, *_) in runner.of_tokens({"input_ids": rows}, 0):
-            losses[place] = F.cross_entropy(
-                logits[:-1], torch.tensor(rows[place][1:], dtype=torch.int64), reduction="sum"
-            )
-        loss = scores.mean(losses, torch.tensor([len(row) - 1 for row in rows]))
+            wanted = torch.tensor(rows[place][ends[place][0] + 1 :], dtype=torch.int64)
+            losses[place] = F.cross_entropy(logits[ends[place][0] : -1], wanted, reduction="sum")
+        loss = scores.mean(losses, torch.tensor([len(own) - 1 for own in ends]))
         return Scored({"perplexity": Score(lambda weights: loss.of(weights).exp(), len(rows))})

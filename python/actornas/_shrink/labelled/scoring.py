@@ -24,6 +24,7 @@ from ..report.scores import Estimate, Score
 from ..request import Request
 from ..split.data import texts_in, widened
 from ..trace.original import Original, call_with
+from ..vocabulary.trimming import Trimming
 from . import rankings, tags
 from .classes import Classes, Labels, Pictures
 from .perplexity import Perplexity
@@ -156,7 +157,13 @@ class Compared:
 
 
 class Scoring:
-    """With `max_loss`, half of the rows choose the model, and the others report. Otherwise all report."""
+    """With `max_loss`, half of the rows choose the model, and the others report. Otherwise all report.
+
+    Attributes:
+        trimming: translates the rows for the smaller models, if those have fewer tokens.
+    """
+
+    trimming: Trimming | None = None
 
     def __init__(self, original: Original, task: Task) -> None:
         self.task, self.name, self._original = task, Path(original.request.labelled or "").name, original
@@ -209,23 +216,29 @@ class Scoring:
                 * bool(self.task.head.classes)
             )
 
-    def compared(self, model: torch.nn.Module | None, chooses: bool = False) -> Compared:
-        """Runs a model that is called like the original. None stands for the original."""
+    def compared(self, model: torch.nn.Module | None, chooses: bool = False, is_original: bool = False) -> Compared:
+        """Runs a model that is called like the original. None stands for the original itself, and not a file of it."""
         examples, usual = self.choosing if chooses else self.reporting, self._usual[chooses]
-        own = usual if model is None else self._scored(model, examples)
+        own = usual if model is None else self._scored(model, examples, None if is_original else self.trimming)
         return Compared(examples, own, usual, self.task.is_relative, self.task.chance(examples))
 
     @torch.no_grad()
-    def _scored(self, model: torch.nn.Module, examples: Sequence[Example]) -> Scored:
+    def _scored(self, model: torch.nn.Module, examples: Sequence[Example], trimming: Trimming | None = None) -> Scored:
         original, comparison = self._original, self._original.goal.comparison
 
+        answer = functools.partial(comparison.read or call_with, model)
+        # A perplexity needs the chance of each part of a token.
+        resplit = trimming.resplit.row if trimming and isinstance(self.task, Perplexity) else None
+
         def outputs(batch: Batch) -> list[torch.Tensor]:
-            result = floats_in(widened((comparison.read or call_with)(model, to_device(batch, original.device))))
+            batch = to_device(batch, original.device)
+            result = trimming.answer(answer, batch, comparison) if trimming and not resplit else answer(batch)
+            result = floats_in(widened(result))
             return [result[output.name or ""].cpu() for output in comparison.outputs]
 
         takes_padding = self.task.head.task not in library.OF_TOKENS or "attention_mask" in self._example.kwargs
         size = min(original.request.batch_size, original.most_rows) if takes_padding else 1
-        return self.task.scored(examples, Runner(outputs, self._fitted, size))
+        return self.task.scored(examples, Runner(outputs, self._fitted, size, resplit))
 
     def _fitted(self, tokens: Mapping[str, torch.Tensor]) -> Batch:
         given = self._example.kwargs

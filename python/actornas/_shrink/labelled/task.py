@@ -62,11 +62,13 @@ class Runner:
         outputs: returns those that matter, on the CPU.
         fitted: gives a batch of tokens the arguments of the traced call.
         size: the rows of a batch.
+        resplit: for a decoder with fewer tokens, returns its own for a row, and where each former one begins and ends.
     """
 
     outputs: Callable[[Batch], list[torch.Tensor]]
     fitted: Callable[[Mapping[str, torch.Tensor]], Batch]
     size: int
+    resplit: Callable[[list[int]], tuple[list[int], list[int], list[int]]] | None = None
 
     def batches(self, lengths: Sequence[int]) -> Iterator[list[int]]:
         """Yields the places of rows, those of similar lengths together."""

@@ -10,8 +10,8 @@ import torch
 from ..._client.launcher import ConfigurationError
 from ..._client.wording import counted
 from ..._job.copies import copy_of, identity_of, member
+from ..source import Source
 from ..user_types import Model
-from .source import Source
 
 
 @torch.no_grad()

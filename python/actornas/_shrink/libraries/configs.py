@@ -45,6 +45,10 @@ def make_explicit(config: Config) -> None:
         config.head_dim = size
 
 
+def has_usual_heads(config: Config) -> bool:
+    return getattr(config, "head_dim", None) in (None, _head_size(config))
+
+
 def _head_size(config: Config) -> float | None:
     hidden, heads = (getattr(config, name, None) for name in ("hidden_size", "num_attention_heads"))
     if not isinstance(hidden, int) or not isinstance(heads, int):
@@ -110,8 +114,8 @@ def built_from_config(edited: Model, original: Model) -> torch.nn.Module:
             del config.head_dim
         if _head_size(config) != _head_size(before):
             # Some classes insist that the heads divide the hidden size, which only a part of the widths would do.
-            for surplus in 0, 1:
-                type(config).from_dict({**config.to_dict(), "hidden_size": config.hidden_size + surplus})
+            for own, surplus in (config, 0), (before, 1):
+                type(own).from_dict({**own.to_dict(), "hidden_size": own.hidden_size + surplus})
     with torch.device("meta"):
         made: torch.nn.Module = type(edited)(edited.config)
     for path, module in made.named_modules():

@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import dataclasses
+import json
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..._job.calls import Call
+from ..._supernet.split import Batch
 from ..request import Request
+from ..source import Source
 from ..user_types import Row
-from .source import Source
 
 if TYPE_CHECKING:
     import torch
+    from PIL.Image import Image
 
 TEXTS, PAIRS, PICTURES = "texts", "pairs", "pictures"
 CLASSES, LABELS, SCORES, VECTORS = "classes", "labels", "scores", "vectors"
 OF_TOKENS = TAGS, ANSWERS, TEXT = "tags", "answers", "text"
+PROBE = "A Café,  中文."
 
 
 @dataclasses.dataclass(frozen=True)
@@ -64,8 +68,8 @@ class Library:
 
     # ---- a folder
 
-    def origin(self, module: torch.nn.Module) -> str | None:
-        """Returns the name or the folder from which a model was loaded."""
+    def origin(self, module: torch.nn.Module) -> Source | None:
+        """Returns the place from which a model was loaded."""
         raise NotImplementedError
 
     def save(self, module: torch.nn.Module, folder: Path) -> None:
@@ -75,12 +79,34 @@ class Library:
         """Returns the Python code that loads a saved folder as `model`. It names the folder as `shown`."""
         raise NotImplementedError
 
+    def settings(self, module: torch.nn.Module) -> object:
+        """Returns what a folder's small files say about a model, apart from its config."""
+        return None
+
+    def onnx_names(self, module: torch.nn.Module) -> Mapping[str, str]:
+        """Returns the names that inputs and outputs have in the ONNX files on the hub, where those differ."""
+        return {}
+
     def publishes(self, source: Source) -> bool:
         raise NotImplementedError
 
     def open(self, source: Source, tokens: int | None) -> Published:
         """Loads a model. `tokens` is the user's limit on the length of a text."""
         raise NotImplementedError
+
+
+def settings_of(processor: Any) -> object:
+    """Returns all that decides what a tokenizer or a processor does, but not the limits of its last call."""
+    if hasattr(processor, "get_vocab"):
+        names = "special_tokens_map", "chat_template", "model_max_length", "padding_side", "truncation_side"
+        return processor.get_vocab(), processor(PROBE)["input_ids"], [getattr(processor, name, None) for name in names]
+    parts = (getattr(processor, name, None) for name in ("tokenizer", "image_processor", "feature_extractor"))
+    own = json.loads(processor.to_json_string()) if hasattr(processor, "to_json_string") else {}
+    return own, [settings_of(part) for part in parts if part is not None]
+
+
+def in_grey(read: Callable[[list[Image]], Batch], pictures: list[Image]) -> Batch:
+    return read([picture.convert("L") for picture in pictures])
 
 
 def has_class_of(module: object, package: str) -> bool:

@@ -1,6 +1,7 @@
 """Builds a model whose layers have sizes of their own. config.json lists them in layer_sizes."""
 
 import math
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -13,10 +14,9 @@ def resize(model: nn.Module, changes: Mapping[str, Any]) -> None:
     for path, size in changes.items():
         owner, _, name = path.rpartition(".")
         try:
-            layer = model.get_submodule(owner)
-        except AttributeError:  # a model with another head may lack it
+            before = getattr(layer := model.get_submodule(owner), name)
+        except AttributeError:  # a model with another head may lack it, and so may another version of its class
             continue
-        before = getattr(layer, name)
         if size == "factorized":
             words, width = before.weight.shape
             after: Any = nn.Sequential(nn.Embedding(words, width, before.padding_idx), nn.Linear(width, width, False))
@@ -31,3 +31,14 @@ def resize(model: nn.Module, changes: Mapping[str, Any]) -> None:
         else:
             after = type(before)(size)
         setattr(layer, name, after)
+
+
+def numbers_in(model: nn.Module) -> dict[str, int]:
+    """Returns the attributes that may be sizes, by their paths."""
+    found = ((f"{path}.{name}", own) for path, layer in model.named_modules() for name, own in vars(layer).items())
+    return {path.lstrip("."): own for path, own in found if type(own) is int and "._" not in path}
+
+
+def kind_of(path: str) -> str:
+    """Returns a name that is the same in all layers."""
+    return re.sub(r"\b\d+\b", "N", path)

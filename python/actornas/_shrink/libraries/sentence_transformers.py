@@ -5,20 +5,21 @@ from __future__ import annotations
 import dataclasses
 import functools
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from copy import deepcopy
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..._job.calls import Call
-from ..._job.copies import copy_of, member
+from ..._job.copies import copy_of, member, replaced
 from ..._supernet.split import Batch
 from ..distil.distance import DIRECTIONS, VALUES
 from ..head import Head
 from ..request import Request
+from ..source import Source
 from ..user_types import Model, Row
-from . import checkpoint, configs, library, transformers
+from . import adapters, checkpoint, configs, library, transformers
 from .library import PAIRS, TEXTS, Library, Published, has_class_of
-from .source import Source
 
 if TYPE_CHECKING:
     import torch
@@ -57,8 +58,8 @@ class SentenceTransformers(Library):
             return {"encode": lambda: module.encode(_TEXTS, show_progress_bar=False)}
         return {"predict": lambda: module.predict([_TEXTS], show_progress_bar=False)}
 
-    def origin(self, module: torch.nn.Module) -> str | None:
-        return next((str(member(module, path).name_or_path) for path in configs.roots(module)), None)
+    def origin(self, module: torch.nn.Module) -> Source | None:
+        return next((transformers.origin_of(member(module, path)) for path in configs.roots(module)), None)
 
     def save(self, module: Model, folder: Path) -> None:
         module.save(str(folder), create_model_card=False)
@@ -68,6 +69,19 @@ class SentenceTransformers(Library):
             base for base in type(module).__mro__ if base.__module__.startswith("sentence_transformers")
         ).__name__
         return [f"from sentence_transformers import {kind}", f"model = {kind}({shown}{transformers.trust(folder)})"]
+
+    def settings(self, module: Model) -> object:
+        names = "max_seq_length", "default_prompt_name", "similarity_fn_name", "truncate_dim", "activation_fn"
+        parts = list(module.children()) if hasattr(module, "__iter__") else []
+        return (
+            [repr(getattr(module, name, None)) for name in names],
+            {name: text for name, text in getattr(module, "prompts", {}).items() if text},
+            [(type(part), getattr(part, "get_config_dict", dict)()) for part in parts[1:]],
+            library.settings_of(getattr(module, "tokenizer", None)),
+        )
+
+    def onnx_names(self, module: torch.nn.Module) -> Mapping[str, str]:
+        return {"token_embeddings": "last_hidden_state", "scores": "logits"}
 
     def publishes(self, source: Source) -> bool:
         if _kind(source) not in ("SentenceTransformer", "CrossEncoder"):
@@ -87,9 +101,14 @@ class SentenceTransformers(Library):
         part_configs = (f"{part['path']}/config.json" for part in parts if part["path"])
         source.require_readable([_SETTINGS, *part_configs, *transformers.OPTIONAL_FILES])
         kind = getattr(sentence_transformers, _kind(source))
-        model = kind(source.name, device="cpu", trust_remote_code=bool(source.trusts_code)).eval()
-        checkpoint.require_used_weights(source, model, _missing(source, model), _output)
-        reader = copy_of(model, lambda tensor: tensor.to("meta"), shares_tokenizers=False)
+        holder = source.having("modules.json")
+        model = kind(holder.name, device="cpu", **holder.arguments).eval()
+        path = configs.roots(model)[0]
+        # sentence-transformers drops the report of missing tensors.
+        inner, missing = adapters.loaded(type(member(model, path)), source, member(model, path).config)
+        model = replaced(model, path, inner)
+        checkpoint.require_used_weights(source, model, [f"{path}.{name}" for name in missing], _output)
+        reader = copy_of(model, lambda tensor: tensor.to("meta"), tokenizers=deepcopy)
         reader.max_seq_length = min(reader.max_seq_length, tokens or reader.max_seq_length)
         return Published(
             model,
@@ -122,14 +141,6 @@ def _head(model: Model, collate: Any) -> Head:
 
 def _kind(source: Source) -> str:
     return str((source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer"))
-
-
-def _missing(source: Source, model: torch.nn.Module) -> list[str]:
-    """Loads the model of transformers again, because sentence-transformers drops its report of missing tensors."""
-    path = configs.roots(model)[0]
-    inner = member(model, path)
-    _, report = type(inner).from_pretrained(source.name, config=inner.config, dtype="auto", output_loading_info=True)
-    return [f"{path}.{name}" for name in report["missing_keys"]]
 
 
 def _output(model: Model) -> torch.Tensor:

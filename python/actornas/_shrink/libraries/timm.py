@@ -6,7 +6,8 @@ import dataclasses
 import functools
 import importlib
 import json
-from collections.abc import Callable
+import statistics
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,10 +19,10 @@ from ..._job.copies import copy_of, member, unwrapped
 from ..distil.distance import AUTO, DIRECTIONS, LOGITS
 from ..head import Head
 from ..request import Request
+from ..source import Source
 from ..user_types import Model
 from . import checkpoint, configs, differences
-from .library import CLASSES, PICTURES, Library, Published, has_class_of
-from .source import Source
+from .library import CLASSES, PICTURES, Library, Published, has_class_of, in_grey
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -69,7 +70,7 @@ class Timm(Library):
             names or [*map(str, range(model.num_classes))],
             aliases,
             reads_pictures=True,
-            pictures=functools.partial(_pixels, _transform(model)) if request.labelled else None,
+            pictures=_reader(model) if request.labelled else None,
         )
         return dataclasses.replace(request, head=head)
 
@@ -90,9 +91,14 @@ class Timm(Library):
 
         return {"take a new head": take_head}
 
-    def origin(self, module: torch.nn.Module) -> str | None:
+    def origin(self, module: torch.nn.Module) -> Source | None:
         config = getattr(module, "pretrained_cfg", {})
-        return str(config.get("hf_hub_id") or config.get("file") or "") or None
+        name, _, revision = str(config.get("hf_hub_id") or "").partition("@")
+        name = name or str(config.get("file") or "")
+        return Source(name, revision=revision or None) if name else None
+
+    def onnx_names(self, module: Model) -> Mapping[str, str]:
+        return {"x": "pixel_values", "output": "logits" if module.num_classes else "pooler_output"}
 
     def save(self, module: Model, folder: Path) -> None:
         import timm
@@ -102,7 +108,7 @@ class Timm(Library):
             raise ConfigurationError("Only a model from timm.create_model has a config to save. Use torch.save.")
         origin, pool = self.origin(module), getattr(module, "global_pool", None)
         pool = getattr(pool or member(module, "head.global_pool"), "pool_type", pool)
-        arguments = Source(origin).config.get("model_args", {}) if origin and Source(origin).is_here else {}
+        arguments = origin.config.get("model_args", {}) if origin and origin.is_here else {}
         if recorded := getattr(timm.models, "get_model_args", None):  # a newer timm knows all arguments
             arguments |= recorded(module)
         arguments |= {"num_classes": module.num_classes} | ({"global_pool": pool} if isinstance(pool, str) else {})
@@ -135,17 +141,22 @@ class Timm(Library):
             model.pretrained_cfg["file"] = source.name
         else:
             source.require_readable(["model.safetensors"])
-            model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{source.name}", pretrained=True)
+            name = f"{source.name}@{source.revision}" if source.revision else source.name
+            model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{name}", pretrained=True)
             _require_classifier(source, model)
-        transform = _transform(model)
         kind = "logits" if model.num_classes else "directions"
-        arguments = {"collate": functools.partial(_pixels, transform), "batch_size": 8, "distill": kind}
+        arguments = {"collate": _reader(model), "batch_size": 8, "distill": kind}
         return Published(model.eval(), (PICTURES,), arguments)
 
 
-def _transform(model: Model) -> Any:
+def _reader(model: Model) -> Callable[[list[Image]], Any]:
     data = importlib.import_module("timm.data")
-    return data.create_transform(**data.resolve_model_data_config(model))
+    config = data.resolve_model_data_config(model)
+    is_grey = next(weight for weight in model.parameters() if weight.dim() == 4).shape[1] == 1
+    if is_grey:  # the config may still have three channels
+        config |= {name: (statistics.fmean(config[name]),) for name in ("mean", "std")}
+    read = functools.partial(_pixels, data.create_transform(**config))
+    return functools.partial(in_grey, read) if is_grey else read
 
 
 def _require_classifier(source: Source, model: Model) -> None:

@@ -6,6 +6,7 @@ import copy
 import dataclasses
 import functools
 import json
+import os
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -14,16 +15,16 @@ import torch
 
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
-from ..._job.copies import unwrapped
+from ..._job.copies import member, unwrapped
 from ..._job.reloading import is_pretrained
 from ..distil import distance
 from ..head import MOST_TOKENS, Head
 from ..request import Request
+from ..source import Source
 from ..split.data import texts_in
 from ..user_types import Model, Row
-from . import checkpoint, decoders, library, unequal_layers
+from . import adapters, checkpoint, decoders, library, unequal_layers
 from .library import PAIRS, PICTURES, TEXTS, Library, Published
-from .source import Source
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -60,27 +61,27 @@ class Transformers(Library):
 
     def with_defaults(self, request: Request) -> Request:
         # A tokenizer remembers the limits of its last call, and would be saved with those of the scoring.
-        config = unwrapped(request.model).config
+        model = unwrapped(request.model)
         processor = copy.deepcopy(request.processor) if request.labelled else request.processor
-        task, kind = task_of(unwrapped(request.model))
+        task, kind = task_of(model)
         is_own = getattr(request.collate, "func", None) is _tokens
-        reads_pictures = unwrapped(request.model).main_input_name == "pixel_values"
+        reads_pictures = model.main_input_name == "pixel_values"
         has_texts = request.collate and texts_in(request.data["train"])
         own = (
             None
             if reads_pictures or not processor
-            else functools.partial(_tokens, processor, _longest(processor, config, request.tokens), False)
+            else functools.partial(_tokens, processor, _longest(processor, model, request.tokens), False)
         )
         head = Head(
             task,
             kind if request.distill == distance.AUTO else None,
-            classes_of(config) if task in (library.CLASSES, library.LABELS, library.TAGS) else (),
+            classes_of(model.config) if task in (library.CLASSES, library.LABELS, library.TAGS) else (),
             collate=request.collate if has_texts or not processor else own,
             reads_pictures=reads_pictures,
-            pictures=functools.partial(_pixels, processor) if reads_pictures and processor else None,
+            pictures=_reader(processor, model) if reads_pictures and processor else None,
             processor=processor,
             tokens=request.tokens,
-            positions=_longest(processor, config, request.tokens) if is_own else None,
+            positions=_longest(processor, model, request.tokens) if is_own else None,
         )
         # The stored runs of the command have this word among their inputs.
         is_named = request.origin and kind in (distance.VALUES, distance.LABELS)
@@ -89,15 +90,14 @@ class Transformers(Library):
     def uses(self, module: Model, call: Call) -> dict[str, Callable[[], object]]:
         return {"generate": functools.partial(_generate, module, call)} if module.can_generate() else {}
 
-    def origin(self, module: Model) -> str | None:
-        return str(module.name_or_path) or None
+    def origin(self, module: Model) -> Source | None:
+        return origin_of(module)
 
     def save(self, module: Model, folder: Path) -> None:
         module.save_pretrained(folder)
 
     def lines(self, module: Model, folder: Path, shown: str) -> list[str]:
-        config = json.loads((folder / "config.json").read_bytes())
-        auto = _auto_class(config, unequal_layers.auto_classes_of(type(module.config)))
+        auto = auto_class_in(folder, module)
         kind = auto or type(module).__name__
         has = {file.name.removesuffix("_config.json") for file in folder.glob("*_config.json")}
         readers = {"tokenizer": "AutoTokenizer"} if "tokenizer" in has else {}
@@ -116,9 +116,10 @@ class Transformers(Library):
         import transformers
 
         require_known_code(source)
-        trusted = {"trust_remote_code": bool(source.trusts_code)}
-        config = transformers.AutoConfig.from_pretrained(source.name, **trusted)
-        auto = _auto_class(source.config, unequal_layers.auto_classes_of(type(config)))
+        config = transformers.AutoConfig.from_pretrained(source.base.name, **source.base.arguments)
+        auto = adapters.auto_class(source, config) or _auto_class(
+            source.config, unequal_layers.auto_classes_of(type(config))
+        )
         if (
             getattr(config, "is_encoder_decoder", False)
             or hasattr(config, "vision_config")
@@ -128,25 +129,24 @@ class Transformers(Library):
         if auto in ("AutoModel", "AutoModelForMaskedLM") and not hasattr(config, "num_channels"):
             source.require_known("modules.json")  # it may be a part of a SentenceTransformer
         source.require_readable(OPTIONAL_FILES)
-        model, report = getattr(transformers, auto).from_pretrained(
-            source.name, config=config, dtype="auto", output_loading_info=True, **trusted
-        )
-        missing = report["missing_keys"]
+        model, missing = adapters.loaded(getattr(transformers, auto), source, config)
         # Many published encoders lack their pooler, so that only their first output has a meaning.
         compared = {"outputs": "last_hidden_state"} if missing and auto == "AutoModel" else {}
         if model.main_input_name == "pixel_values":
             from PIL import Image
 
             reader: Any = transformers.AutoImageProcessor
-            processor = reader.from_pretrained(source.name, **trusted)
-            sample = _pixels(processor, [Image.new("RGB", (224, 224))])
+            holder = source.having("preprocessor_config.json")
+            read = _reader(processor := reader.from_pretrained(holder.name, **holder.arguments), model)
+            sample = read([Image.new("RGB", (224, 224))])
             checkpoint.require_used_weights(source, model, missing, lambda own: own(**sample)[0])
-            arguments = {"collate": functools.partial(_pixels, processor), "batch_size": 8}
+            arguments = {"collate": read, "batch_size": 8}
             return Published(model, (PICTURES,), arguments | compared, processor)
         if model.main_input_name != "input_ids":
             raise unsupported(source)
         checkpoint.require_used_weights(source, model, missing, lambda own: own(**own.dummy_inputs)[0])
-        tokenizer = transformers.AutoTokenizer.from_pretrained(source.name, **trusted)
+        holder = source.having("tokenizer_config.json")
+        tokenizer = transformers.AutoTokenizer.from_pretrained(holder.name, **holder.arguments)
         if len(tokenizer) <= len(tokenizer.all_special_tokens):
             raise ConfigurationError(f"{source.name} has no tokenizer. Save it into the same folder as the model.")
         if tokenizer.pad_token is None and auto.endswith("Classification"):
@@ -155,11 +155,11 @@ class Transformers(Library):
                 "Set it, and pad_token_id in the config, and save both again."
             )
         if auto.endswith("CausalLM") or tokenizer.pad_token is None:
-            length = _longest(tokenizer, config, tokens or _TOKENS_OF_A_DECODER)
+            length = _longest(tokenizer, model, tokens or _TOKENS_OF_A_DECODER)
             arguments = {"collate": _stacked, "batch_size": 2} | compared
             passages = functools.partial(decoders.passages, tokenizer, length)
             return Published(model, (TEXTS,), arguments, tokenizer, passages, auto.endswith("CausalLM"))
-        collate = functools.partial(_tokens, tokenizer, _longest(tokenizer, config, tokens), auto.endswith("MaskedLM"))
+        collate = functools.partial(_tokens, tokenizer, _longest(tokenizer, model, tokens), auto.endswith("MaskedLM"))
         reads = (PAIRS,) if auto.endswith("QuestionAnswering") else (TEXTS, PAIRS)
         if task_of(model)[0] == library.SCORES and config.problem_type != "regression":
             reads = (PAIRS, TEXTS)  # it is probably a reranker
@@ -183,9 +183,25 @@ def classes_of(config: Any) -> list[str]:
     return [str(config.id2label.get(place, place)) for place in range(config.num_labels)]
 
 
-def _longest(tokenizer: Any, config: Any, tokens: int | None) -> int:
-    positions = getattr(config, "max_position_embeddings", None) or MOST_TOKENS
-    return int(min(tokenizer.model_max_length, positions, tokens or MOST_TOKENS))
+def origin_of(model: Model) -> Source | None:
+    name, commit = str(model.name_or_path), getattr(model.config, "_commit_hash", None)
+    return Source(name, revision=None if os.path.isdir(name) else commit) if name else None
+
+
+def auto_class_in(folder: Path, model: Model) -> str | None:
+    config = json.loads((folder / "config.json").read_bytes())
+    return _auto_class(config, unequal_layers.auto_classes_of(type(model.config)))
+
+
+def positions_of(model: Model) -> int:
+    """Models such as RoBERTa count their positions from after the padding's number."""
+    padding = member(model.base_model, "embeddings.position_embeddings.padding_idx")
+    positions = getattr(model.config, "max_position_embeddings", None) or MOST_TOKENS
+    return int(positions if padding is None else positions - padding - 1)
+
+
+def _longest(tokenizer: Any, model: Model, tokens: int | None) -> int:
+    return int(min(tokenizer.model_max_length, positions_of(model), tokens or MOST_TOKENS))
 
 
 def trust(folder: Path) -> str:
@@ -246,6 +262,11 @@ def _generate(model: Model, call: Call) -> None:
     options = {"min_new_tokens": 3, "max_new_tokens": 3, "do_sample": False, "num_beams": 1, "min_length": 0}
     if not torch.equal(*(model.generate(given, use_cache=has_cache, **options) for has_cache in (True, False))):
         raise ValueError("The cache changes the tokens.")
+
+
+def _reader(processor: Any, model: Model) -> Callable[[list[Image]], Any]:
+    read = functools.partial(_pixels, processor)
+    return functools.partial(library.in_grey, read) if getattr(model.config, "num_channels", 3) == 1 else read
 
 
 def _pixels(processor: Any, pictures: list[Image]) -> dict[str, torch.Tensor]:

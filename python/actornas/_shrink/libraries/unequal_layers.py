@@ -7,7 +7,6 @@ apply them. `auto_map` names these subclasses. They have the names of their pare
 from __future__ import annotations
 
 import functools
-import inspect
 import os
 import sys
 import types
@@ -17,7 +16,7 @@ from typing import Any
 import torch
 
 from ..user_types import Model
-from . import differences
+from . import differences, resizing
 
 _MODULE = "modeling_smaller"
 _CODE = '''
@@ -25,7 +24,9 @@ _CODE = '''
 def resize_all(model):
     """Gives the layers their sizes, before from_pretrained fills them. A new head follows the width of the base."""
     sizes = model.config.layer_sizes
+    numbers = numbers_in(model.base_model)
     resize(model.base_model, sizes["base"])
+    require_known(model.base_model, sizes, numbers)
     if type(model).__name__ == sizes["class"]:
         resize(model, sizes["head"])
     else:
@@ -33,14 +34,49 @@ def resize_all(model):
         base = {id(tensor) for name, tensor in model.base_model.named_parameters() if not name.startswith("pooler.")}
         new = {name: tensor.shape for name, tensor in model.named_parameters() if id(tensor) not in base}
         resize(model, {name: [own if size == usual else size for size in shape] for name, shape in new.items()})
+
+
+def require_known(base, sizes, numbers):
+    """Another version of transformers may rename layers, or take their sizes from other attributes."""
+    built = {kind_of(name) for name, _ in base.named_parameters(remove_duplicate=False)}
+    former = {numbers[path] for path in sizes["base"] if path in numbers}
+    stale = (path for path, size in numbers_in(base).items() if size in former)
+    unknown = [path for path in stale if kind_of(path) not in sizes["numbers"]]
+    reject(sizes, [name for name in sizes["tensors"] if name not in built] + unknown)
+
+
+def loaded(load, *args, output_loading_info=False, **kwargs):
+    """from_pretrained only warns of a tensor that it has filled at random."""
+    model, report = load(*args, output_loading_info=True, **kwargs)
+    sizes, start = model.config.layer_sizes, f"{model.base_model_prefix}."
+    names = [*report["missing_keys"], *(key if isinstance(key, str) else key[0] for key in report["mismatched_keys"])]
+    reject(sizes, [name for name in names if kind_of(name.removeprefix(start)) in sizes["tensors"]])
+    return (model, report) if output_loading_info else model
+
+
+def reject(sizes, faults):
+    if faults:
+        raise RuntimeError(
+            f"transformers {transformers.__version__} cannot load {faults[0]} of this folder. "
+            f"Install transformers=={sizes['version']}, which has written it."
+        )
 '''
-_CLASS = """
+_CLASS = '''
 
 class {0}(transformers.{0}):
     def __init__(self, config, *args, **kwargs):
         super().__init__(config, *args, **kwargs)
         resize_all(self)
-"""
+
+    @classmethod
+    def from_pretrained(cls, *args, **kwargs):
+        return loaded(super().from_pretrained, *args, **kwargs)
+
+    @classmethod
+    def is_custom_code(cls):
+        """The weights have their published names, which transformers translates only for its own classes."""
+        return False
+'''
 
 
 def save_with_code(model: torch.nn.Module) -> None:
@@ -74,6 +110,16 @@ def sizes_of(model: Model) -> dict[str, Any]:
     return sizes
 
 
+def _names(base: Model) -> dict[str, Any]:
+    """Returns what the folder's code expects of any version. Some heads have no pooler."""
+    tensors = (name for name, _ in base.named_parameters() if not name.startswith("pooler."))
+    return {
+        "version": sys.modules["transformers"].__version__,
+        "tensors": sorted({*map(resizing.kind_of, tensors)}),
+        "numbers": sorted({*map(resizing.kind_of, resizing.numbers_in(base))}),
+    }
+
+
 def _width(model: Model) -> int:
     """Returns the width that a head reads, which is that of the base's last vector."""
     tensors = (parameter for name, parameter in model.base_model.named_parameters() if not name.startswith("pooler."))
@@ -105,15 +151,12 @@ def _code(model: torch.nn.Module) -> str:
 def _save(model: Model, save_directory: str | os.PathLike[str], *args: Any, **kwargs: Any) -> object:
     sizes = sizes_of(model)
     if sizes["base"] or sizes["head"]:
-        model.config.layer_sizes = sizes
+        model.config.layer_sizes = sizes | _names(model.base_model)
         if "factorized" in sizes["base"].values():  # a new head for words cannot share such a table
             model.config.tie_word_embeddings = False
         model.config.auto_map = {auto: f"{_MODULE}.{name}" for auto, name in _classes(model).items()}
         os.makedirs(save_directory, exist_ok=True)
         Path(save_directory, f"{_MODULE}.py").write_text(_code(model), encoding="utf-8")
-        # transformers would give the weights their published names, and does not translate those for a class of ours.
-        if "save_original_format" in inspect.signature(type(model).save_pretrained).parameters:
-            kwargs["save_original_format"] = False
     return type(model).save_pretrained(model, save_directory, *args, **kwargs)
 
 

@@ -26,7 +26,7 @@ from ..._job.copies import copy_of, member
 from ..._job.outputs import agree, outputs
 from ..._supernet.flop_counter import flops
 from .. import libraries
-from ..libraries import configs, unequal_layers
+from ..libraries import configs, serving, unequal_layers
 from ..search.space import Space
 from ..trace.elastic import Shape
 from ..trace.equivalence import failing
@@ -58,6 +58,7 @@ class Subject:
         as_traced: returns a copy of a module that runs as the traced one did.
         as_used: returns a copy that runs as in the user's code.
         start: the blueprint with which the experiments begin. It says how models of transformers are described.
+        keeps_heads: whether the heads must together stay as wide as the stream.
     """
 
     model: Any
@@ -65,6 +66,7 @@ class Subject:
     as_traced: Callable[[Any], Any]
     as_used: Callable[[Any], Any]
     start: Blueprint
+    keeps_heads: bool = False
 
 
 def restrict(space: Space, subject: Subject, reloads: bool = False) -> tuple[Space, Blueprint, str | None] | str:
@@ -128,6 +130,8 @@ class _Experiments:
         subject, variant = self._subject, self._elastic.variant(shape)
         try:
             module = self._build(shape, **changes)
+            if subject.keeps_heads and not serving.keeps_heads(module, subject.model):
+                return "has heads that are not as wide as the stream"
             found = outputs(subject.as_traced(module), subject.call)
             if self._expected is None or self._expected[0] != shape:
                 self._expected = (

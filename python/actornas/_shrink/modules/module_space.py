@@ -11,15 +11,19 @@ import torch
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.outputs import outputs
-from ..libraries import configs
+from ..._supernet.flop_counter import flops
+from .. import libraries
+from ..libraries import configs, folders
 from ..search import quality
 from ..search.space import ROOM, Space
 from ..trace import layers
 from ..trace.elastic import Elastic
+from ..trace.network import Network
 from ..trace.original import Original
 from . import blueprints, expressible
 from .blueprints import Blueprint
 from .expressible import Subject
+from .rebuilding import rebuild
 
 # A space suits a bound if its smallest model has at most this share of it. Otherwise hardly a layer would be left.
 _ROOM = 0.75
@@ -30,7 +34,8 @@ def free_space(original: Original, elastic: Elastic) -> Space:
     request = original.request
     counted = "flops" if request.measure == "latency" else request.measure
     traced = elastic.cost(counted, elastic.full())
-    total = sum(parameter.numel() for parameter in original.given.parameters()) if counted == "parameters" else traced
+    total = sum(parameter.numel() for parameter in original.untrimmed.parameters())
+    total = total if counted == "parameters" else traced / trimmed_share(original)
     if not total:
         raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
     space = Space(elastic, counted, total, [], multiple_of=request.multiple_of)
@@ -42,11 +47,27 @@ def free_space(original: Original, elastic: Elastic) -> Space:
     return space
 
 
+def trimmed_share(original: Original) -> float:
+    """Returns the share of the original's FLOPs that is left with fewer tokens. A head that predicts them has many."""
+    if not original.request.trimming:
+        return 1
+    call = original.call(original.rows(2))
+    return flops(call.repeat, original.module) / flops(call.repeat, original.usual())
+
+
+def has_model_within(original: Original, free: Space) -> bool:
+    request = original.request
+    is_known = not (request.seeks_quality or request.measure == "latency")
+    return not is_known or free.share(free.narrowest(free.elastic.blocks)) <= min(request.bounds)
+
+
 def needs_smaller_tables(original: Original, free: Space) -> bool:
     """Whether a bound on parameters leaves the layers no room. With equal layers, the streams are cut first."""
     request = original.request
     if request.measure != "parameters" or (request.equal_layers and configs.roots(original.pristine)):
         return False
+    if request.trimming and request.trimming.narrows_table:
+        return True
     if request.wants_equal_layers:
         return free.share(free.narrowest(free.elastic.blocks)) > _ROOM * min(request.bounds)
     return free.share(free.narrowest((), whole_streams=True)) > ROOM * min(request.bounds)
@@ -67,12 +88,24 @@ class ModuleSpace:
         self.fault_in_use: str | None = None
         self._original, self._free, self._call = original, free, _shortened(original, call)
         self._bound = min(original.request.bounds, default=1)
+        self._without_folder: tuple[Space, Blueprint, str] | None = None
         for start in _starts(original):
+            if self._without_folder and not blueprints.has_configs(start):
+                break
+            keeps_heads = original.request.keeps_heads
             self.obstacle = self._try(
-                Subject(original.pristine, self._call, original.as_traced, original.as_used, start)
+                Subject(original.pristine, self._call, original.as_traced, original.as_used, start, keeps_heads)
             )
             if not self.obstacle:
                 break
+        if self.obstacle and self._without_folder:  # in Python, such a model is still of use
+            self.space, self.blueprint, self.fault_in_use, self.obstacle = *self._without_folder, None
+        if self.obstacle and original.request.equal_layers and configs.roots(original.pristine):
+            remedy = "another runtime" if original.request.runtimes else "equal_layers=False"
+            raise ConfigurationError(
+                f"No {type(original.pristine).__name__} with equal layers meets the bound, because {self.obstacle}. "
+                f"Try a looser bound or {remedy}."
+            )
 
     def _try(self, subject: Subject) -> str | None:
         """Takes the space of one kind of modules, or returns why they do not suit."""
@@ -88,10 +121,30 @@ class ModuleSpace:
         if (least := self._least(found[0])) > bound >= free.share(free.narrowest(free.elastic.blocks)):
             whole = whole_text(subject.model, found[0].elastic)
             return f"the smallest such module has a share of {least:.3g}. {whole}".rstrip(". ")
+        if not found[2] and (fault := self._fault_of_folder(found[0], found[1])):
+            self._without_folder = self._without_folder or (
+                found[0],
+                found[1],
+                f"A smaller model cannot be saved: {fault}",
+            )
+            return fault
         self.space, self.blueprint, self.fault_in_use = found
         if self.fault_in_use:
             self._prefer_usable(subject, request.measure)
         return None
+
+    def _fault_of_folder(self, space: Space, blueprint: Blueprint) -> str | None:
+        """Writes the smallest model as `save` will, and loads it. In Python, nobody may want a folder of timm."""
+        original, request, library = self._original, self._original.request, libraries.of(self._original.pristine)
+        if not library or not (
+            blueprints.has_configs(blueprint) or (request.formats and not configs.roots(original.given))
+        ):
+            return None
+        shape = space.narrowest(space.elastic.blocks[-1:])
+        tensors = Network.sharing(space.elastic.program).part(space.elastic.variant(shape)).tensors
+        module = rebuild(original.pristine, tensors, blueprints.recipe(blueprint, shape))
+        writer = folders.Writer(library, request.reader, self._call, original.as_traced, bool(request.trimming))
+        return writer.fault(module)
 
     def _restricted(
         self, space: Space, subject: Subject, reloads: bool = False
@@ -127,7 +180,8 @@ def _starts(original: Original) -> list[Blueprint]:
     request, plain = original.request, blueprints.empty() | ({"tables": original.tables} if original.tables else {})
     ways = ["by_config", "own_code"] if request.wants_equal_layers else ["own_code", "by_config"]
     excluded = "own_code" if request.equal_layers else "by_config" if original.tables else None
-    return [*(plain | {way: True} for way in ways if way != excluded and configs.roots(original.pristine)), plain]
+    described = [plain | {way: True} for way in ways if way != excluded and configs.roots(original.pristine)]
+    return described if request.equal_layers and described else [*described, plain]
 
 
 def _shortened(original: Original, call: Call) -> Call:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Mapping
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
@@ -17,9 +18,11 @@ from ..._runtime.tensor_bytes import bytes_of
 from ..._supernet.torch_saved import read_tensors
 from ..._supernet.weights_file import write_weights
 from ..deliver import model_files
+from ..libraries import adapters
 from ..results import folder_of
 from ..split.data import widened
 from ..trace.layers import digest, untraced
+from ..vocabulary import tables
 from .rebuilding import rebuild
 
 _UNUSED = "unused.safetensors"
@@ -52,7 +55,7 @@ def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: 
         original, lambda one: one.to(coarse[identity_of(one)]) if identity_of(one) in coarse else widened(one)
     )
     reference.check(folder, module := rebuild(original, tensors, recipe))
-    return copy_of(module, lambda one: one.to(device, copy=True), shares_tokenizers=False)
+    return copy_of(module, lambda one: one.to(device, copy=True), tokenizers=deepcopy)
 
 
 def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
@@ -69,6 +72,10 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
             "the run's name and use load()."
         )
     original = unwrapped(model)
+    if not any(".base_layer." in name for name in layers["original"]["shapes"]):  # or else the run has kept an adapter
+        original = adapters.merged(original)
+    if "vocabulary" in layers:
+        original = tables.trimmed(original, tables.unpacked(layers["vocabulary"]))[0]
     for name, shape in layers["original"]["shapes"].items():
         tensor = member(original, name)
         found = list(tensor.shape) if torch.is_tensor(tensor) else None

@@ -77,14 +77,18 @@ class Moments:
 
     @staticmethod
     def around(first: torch.Tensor) -> Moments:
+        """The covariance lies on the CPU once a GPU has given away half of its memory."""
         size = first.shape[1]
-        return Moments(first.mean(0), first.new_zeros(size, size), 0, first.new_zeros(size))
+        free, whole = torch.cuda.mem_get_info(first.device) if first.is_cuda else (1, 1)
+        covariance = first.new_zeros(size, size, device=first.device if 2 * free > whole else "cpu")
+        return Moments(first.mean(0), covariance, 0, first.new_zeros(size))
 
     def merge(self, other: Moments) -> None:
         """Adds the sums of other samples, which were taken around another mean."""
         shift = other.mean - self.mean
         moved = other._sum + other._weight * shift
-        self.covariance.add_(other.covariance).addr_(moved, shift).addr_(shift, other._sum)
+        self.covariance.add_(other.covariance.to(self.covariance.device))
+        self.covariance += (torch.outer(moved, shift).addr_(shift, other._sum)).to(self.covariance.device)
         self.gradients += other.gradients
         self._sum += moved
         self._weight += other._weight
@@ -97,7 +101,7 @@ class Moments:
             start, end = size * stripe // _STRIPES, size * (stripe + 1) // _STRIPES
             self.covariance[start:end, start:] += arithmetic.summed_product(
                 centred[:, start:end].T, centred[:, start:], products
-            )
+            ).to(self.covariance.device)
         self._sum += roots @ centred
         self._weight += float(weights.sum())
         self._squared_weight += float(weights.norm()) ** 2
@@ -119,8 +123,8 @@ class Moments:
 
     def finish(self) -> None:
         shift, upper = self._sum / self._weight, self.covariance.triu_().div_(self._weight)
-        self.covariance = upper.add_(upper.triu(1).T).addr_(shift, shift, alpha=-1)
-        self.mean = self.mean + shift
+        self.covariance = upper.add_(upper.triu(1).T).addr_(*[shift.to(upper.device)] * 2, alpha=-1)
+        self.mean = (self.mean + shift).to(upper.device)
 
 
 def readers_of(elastic: Elastic, groups: Collection[str]) -> Iterator[Reader]:

@@ -156,11 +156,11 @@ def repair_of(elastic: Elastic, moments: Mapping[Reader, Moments], groups: Itera
     for group in groups:
         readers = []
         for fit in fits:
-            reader, device = fit.reader, fit.mean.device
+            reader, device = fit.reader, moments[fit.reader].gradients.device
             if (elements := _elements(elastic.layout(reader.weight, reader.dim), group)) is not None:
                 weight = elastic.program.tensors[reader.weight].to(device)
                 columns = _columns(elements.to(device), math.prod(weight.shape[2:])).flatten()
-                products = fit.products.index_select(0, columns).index_select(1, columns)
+                products = fit.products.to(device).index_select(0, columns).index_select(1, columns)
                 readers.append(_Surgery(reader.matrix(weight).T[columns], products, moments[reader].gradients))
         if readers:
             orders[group], harms[group] = _order(readers, elastic.groups[group])

@@ -120,13 +120,18 @@ class Assessor:
     # ---- reporting
 
     def of(
-        self, model: torch.nn.Module, own_types: torch.nn.Module | None = None, with_test: bool = True
+        self,
+        model: torch.nn.Module,
+        own_types: torch.nn.Module | None = None,
+        with_test: bool = True,
+        is_original: bool = False,
     ) -> Assessment:
         """Measures a model with 32 bits. The comparison prefers the same model with the user's types."""
         compared, has_own_types = (model, False) if own_types is None else (own_types, True)
         names = [self.examiner.main, *["test"] * (with_test and "test" in self._original.splits)]
-        findings, *tested = (self.examiner.findings(compared, name, has_own_types) for name in names)
-        return Assessment(findings, next(iter(tested), None), self._scoring.compared(model) if self._scoring else None)
+        findings, *tested = (self.examiner.findings(compared, name, has_own_types, None, is_original) for name in names)
+        scored = self._scoring.compared(model, is_original=is_original) if self._scoring else None
+        return Assessment(findings, next(iter(tested), None), scored)
 
     def rows(self, own: Assessment) -> str:
         size = self.examiner.split(self.examiner.main).size

@@ -11,15 +11,16 @@ from collections.abc import Hashable, Sequence
 import torch
 from torch.nn import functional as F
 
-from ..._supernet.split import RowKey, Split
+from ..._supernet.split import Batch, RowKey, Split
 from ..._supernet.torch_tensors import to_device
 from ..distil import agreement
 from ..distil.agreement import Answers
-from ..distil.distance import DIRECTIONS, DISTANCE, VALUES, Comparison
+from ..distil.distance import DIRECTIONS, DISTANCE, VALUES, Comparison, floats_in
 from ..distil.distillation import Teacher
 from ..split.data import REPORT, Rows, texts_in, widened
 from ..trace.preparation import Prepared
 from ..trace.tracing import call_of
+from ..user_types import Result
 from . import scores
 from .scores import Estimate, Score
 
@@ -101,6 +102,7 @@ class Examiner:
     def __init__(self, prepared: Prepared, data: Rows) -> None:
         self.data, self._prepared, self._original = data, prepared, prepared.original
         self._teacher = Teacher(prepared.space.elastic.program, prepared.goal, self._original.device)
+        self._answers: dict[Hashable, dict[str, torch.Tensor]] = {}
 
     @property
     def main(self) -> str:
@@ -109,22 +111,38 @@ class Examiner:
 
     def split(self, name: str, has_own_types: bool = False) -> Split:
         data = dataclasses.replace(self.data, widens=self.data.widens and not has_own_types)
+        if trimming := self._original.request.trimming:
+            data = dataclasses.replace(data, collate=trimming.collate)
         return data.splits(with_report=True)[name]
 
     @torch.no_grad()
     def findings(
-        self, model: torch.nn.Module, name: str, has_own_types: bool = False, comparison: Comparison | None = None
+        self,
+        model: torch.nn.Module,
+        name: str,
+        has_own_types: bool = False,
+        comparison: Comparison | None = None,
+        is_original: bool = False,
     ) -> Findings:
-        """Runs a model that is called like the original. With its own types, batches keep their 16 bits."""
+        """Runs a model that is called like the original. With its own types, batches keep their 16 bits.
+
+        Args:
+            is_original: whether it has all tokens, even if the smaller models have fewer.
+        """
         original, goal, split = self._original, self._prepared.goal, self.split(name, has_own_types)
         comparison, jobs = comparison or goal.comparison, split.jobs(original.seed, self.data.batch_size)
         batches, keys, lengths = list[list[Answers]](), list[RowKey](), list[int]()
-        for (rows, count), (_, _, own_keys) in zip(split.counted(jobs), jobs if comparison.outputs else ()):
+        for (rows, count), (_, step, own_keys) in zip(split.counted(jobs), jobs if comparison.outputs else ()):
             batch = to_device(rows, original.device)
             call = call_of(model, goal.task.loss, batch)
             masks, count = goal.padding.masks(call, batch), original.rows_in(call, count)
-            expected = self._teacher.outputs(self._teacher.leaves(call, masks), widened(batch))
-            own = widened(comparison.read(model, batch) if comparison.read else call.repeat(model))
+            if trimming := original.request.trimming:
+                expected, answer = self._untrimmed(batch, (name, step)), functools.partial(goal.task.loss, model)
+                own = widened(answer(batch) if is_original else trimming.answer(answer, batch, comparison))
+                expected = expected if is_original else trimming.expected(expected, comparison)
+            else:
+                expected = self._teacher.outputs(self._teacher.leaves(call, masks), widened(batch))
+                own = widened(comparison.read(model, batch) if comparison.read else call.repeat(model))
             if found := agreement.answers_in(comparison, own, expected, masks, count):
                 batches.append(found)
                 keys += own_keys if len(own_keys) == count and not original.has_batches else [None] * count
@@ -132,6 +150,18 @@ class Examiner:
         given = self.data.parts.get(name, self.data.parts["train"])
         texts = texts_in([given[key] for key in keys]) if isinstance(given, list) and None not in keys else []
         return Findings(agreement.by_output(batches), keys, texts, lengths if len(lengths) == len(keys) else [])
+
+    def _untrimmed(self, batch: Batch, key: Hashable) -> Result:
+        """Returns the answer of the original with all its tokens. Logits of words are too large to remember."""
+        goal = self._prepared.goal
+        answer = self._answers.get(key) or floats_in(goal.task.loss(self._usual, batch))
+        if not any(output.has_words for output in goal.comparison.outputs):
+            self._answers[key] = answer
+        return answer
+
+    @functools.cached_property
+    def _usual(self) -> torch.nn.Module:
+        return self._original.usual()
 
 
 def _widths(first: torch.Tensor) -> list[int]:

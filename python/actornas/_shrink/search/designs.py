@@ -46,6 +46,8 @@ _DEPTHS = 4
 _WHOLE_FROM = 1 / 3
 # The usual rate, as a share of the size of a weight. Vectors give steadier gradients than logits or labels.
 _USUAL_RATE, _RATE_FOR_VECTORS = 0.0015, 0.008
+# Vectors that begin nearer than this get a rate that is as much lower. The usual one would only move them away.
+_NEAR, _LEAST_SHARE_OF_THE_RATE = 0.08, 0.05
 
 
 @dataclasses.dataclass(frozen=True)
@@ -113,6 +115,7 @@ def choose(
             found[bound] = designs.within(space, bound)
     usual = {bound: designs.measured(space.shape(next(iter(own.values())))) for bound, own in found.items()}
     notes = designs.gain_of_unequal_layers(space, found[middle].values(), middle)
+    rate = designs.eased(rate, usual.values())
     return Start(space, bounds, found, rate, usual, designs.reusable(), designs.answers()), notes
 
 
@@ -121,7 +124,8 @@ def continued(prepared: Prepared, plan: Plan, earlier: Earlier) -> tuple[Student
     space, models = prepared.space.restored(earlier.settings), earlier.models
     trained = {space.shape(model.choices): widened(model_files.tensors_in(model.folder)) for model in models.values()}
     students = Students(space.elastic, Repair(), plan.is_brief, trained)
-    rate = Designs(prepared, plan, students).usual_rate()
+    designs = Designs(prepared, plan, students)
+    rate = designs.eased(designs.usual_rate(), map(designs.measured, trained))
     return students, Start(
         space, list(models), {bound: {one.method: one.choices} for bound, one in models.items()}, rate
     )
@@ -271,6 +275,14 @@ class Designs:
         if self._plan.optimizer.is_relative:
             return Rate(share)
         return Rate(float(f"{share * optimizers.typical_size(self._students.elastic.program):.2g}"))
+
+    def eased(self, rate: Rate, starts: Iterable[Measurement]) -> Rate:
+        """Lowers a usual rate if all models begin near the original's vectors."""
+        goal = self._prepared.goal
+        if rate.size or self._original.request.learning_rate or goal.has_loss or not goal.comparison.has_vectors:
+            return rate
+        share = max(start.loss for start in starts) / _NEAR
+        return Rate(float(f"{rate.value * min(1, max(_LEAST_SHARE_OF_THE_RATE, share)):.2g}"))
 
     def bounds_for(self, scoring: Scoring | None, space: Space, rate: Rate) -> list[float]:
         """Returns the sizes around the least one that has a quality after a short training."""

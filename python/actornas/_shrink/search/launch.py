@@ -65,6 +65,9 @@ class Run:
         if scoring and request.max_loss:
             known.add("max_loss", repr(request.max_loss))
             known.add("the labelled rows", scoring.digest())
+        for name in ("keeps_heads", "trims_vocabulary"):
+            if getattr(request, name):  # the runs that are stored without them keep their names
+                known.add(name, "True")
         stem = stem_of(_KIND, data, known, request.keys, request.cluster)
         return Run(known, data.fingerprints or {}, place_of(request, stem, known))
 
@@ -96,11 +99,12 @@ def workers(request: Request) -> int:
     return len(devices if isinstance(devices, (list, tuple)) else str(devices).split(","))
 
 
-def announce(prepared: Prepared, chosen: Plan) -> None:
+def announce(prepared: Prepared, chosen: Plan, remarks: list[str]) -> None:
     original, elastic = prepared.original, prepared.space.elastic
     groups, blocks = counted(len(elastic.groups), "group"), counted(len(elastic.blocks), "block")
     scope = f"The search can narrow {groups} of channels, and skip {blocks}. {prepared.whole()}"
     lines = [*screen.wrapped(scope, ending=" ... See result.whole."), *screen.wrapped(chosen.text(original.device))]
+    lines[:0] = (line for remark in remarks for line in screen.wrapped(remark))
     if not original.request.quiet:
         print(original.request.wording("\n".join(lines)), file=sys.stderr, flush=True)
 

@@ -78,7 +78,8 @@ class Setup:
     def layout(self) -> str:
         """Describes the original, so that a run does not continue with another one."""
         shapes = sorted((name, list(tensor.shape)) for name, tensor in self.students.elastic.program.tensors.items())
-        return f"{len(shapes)} tensors, shapes {hashlib.sha256(repr(shapes).encode()).hexdigest()[:12]}"
+        described = repr(shapes) + (self.description.vocabulary or "")
+        return f"{len(shapes)} tensors, shapes {hashlib.sha256(described.encode()).hexdigest()[:12]}"
 
     def write(self, part: Program, choices: Choices, folder: str) -> Network:
         """Writes the files from which an architecture's module is built. Returns a network with their values."""

@@ -4,40 +4,56 @@ from __future__ import annotations
 
 import hashlib
 import io
+import math
 import os
+import threading
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
 from pathlib import Path
+from typing import cast
 
-from PIL import Image, ImageFile, ImageOps
+from PIL import Image, ImageOps
 
 from ..._client.diagnostics import warn
 from ..._client.wording import counted
 from ..._supernet.split import Batch
 
 _MOST_SENT_BYTES, _COMPARED_BYTES = 1 << 30, 1 << 20
+# No model reads more, and a processor needs a dozen bytes for each.
+_MOST_PIXELS, _ONE_LARGE = 1 << 24, threading.Lock()
+_NAMED = 5
 
 
 def rows(files: list[str], travels: bool) -> list[str | bytes]:
     """Returns the files that are pictures, without copies. A cluster gets the contents of as many as a job takes."""
     found: list[str | bytes] = []
     faults, size, seen = [], 0, set()
-    for file in files:
-        try:
-            Image.open(file).close()
-            if (content := digest(file)) in seen:
-                continue
-            seen.add(content)
-            found.append(Path(file).read_bytes() if travels else str(Path(file).absolute()))
-        except (OSError, ValueError, Image.DecompressionBombError):
-            faults.append(file)
-            continue
-        if travels and (size := size + len(found[-1])) > _MOST_SENT_BYTES:
-            break
+    with ThreadPoolExecutor(os.cpu_count()) as threads:
+        for file, content in zip(files, threads.map(_checked, files)):
+            if content is None:
+                faults.append(file)
+            elif content not in seen:
+                seen.add(content)
+                found.append(Path(file).read_bytes() if travels else str(Path(file).absolute()))
+                if travels and (size := size + len(found[-1])) > _MOST_SENT_BYTES:
+                    break
+        threads.shutdown(cancel_futures=True)
     if faults:
-        warn(
-            f"{counted(len(faults), 'file')} cannot be read as a picture, such as {faults[0]}. Such files are left out."
-        )
+        named = ", ".join(sorted(faults)[:_NAMED]) + f" and {len(faults) - _NAMED:,} more" * (len(faults) > _NAMED)
+        warn(f"{counted(len(faults), 'file')} cannot be read as a picture: {named}. Such files are left out.")
     return found
+
+
+def _checked(file: str) -> bytes | None:
+    """Decodes a picture, because a sound header may precede damaged pixels. Returns its digest, or else None."""
+    try:
+        with Image.open(file) as picture, _ONE_LARGE if math.prod(picture.size) > _MOST_PIXELS else nullcontext():
+            picture.draft(None, (1, 1))
+            picture.load()
+        return digest(file)
+    except Exception:  # noqa: BLE001 - each decoder has its own errors
+        return None
 
 
 def digest(row: str | bytes) -> bytes:
@@ -57,13 +73,24 @@ def in_subfolders(folder: Path) -> list[str]:
 
 
 def collate(prepare: Callable[[list[Image.Image]], Batch], chosen: list[str | bytes]) -> Batch:
-    ImageFile.LOAD_TRUNCATED_IMAGES = True  # one such file must not end a training
     return prepare([*map(_picture, chosen)])
 
 
 def _picture(row: str | bytes) -> Image.Image:
+    """Returns what a viewer shows, in RGB."""
     with Image.open(io.BytesIO(row) if isinstance(row, bytes) else row) as file:
-        picture = ImageOps.exif_transpose(file)
-    if picture.mode.startswith("I;16"):  # a conversion would clip all but the darkest values
-        picture = picture.convert("I").point(lambda value: value / 257)
+        picture = _with_8_bits(file) if file.mode[0] in "IF" else file
+        if (share := math.sqrt(_MOST_PIXELS / math.prod(picture.size))) < 1:
+            picture.thumbnail((share * picture.width + 1, share * picture.height + 1), reducing_gap=1)
+        picture = ImageOps.exif_transpose(picture)
+    if picture.has_transparency_data:
+        picture = Image.alpha_composite(Image.new("RGBA", picture.size, "white"), picture.convert("RGBA"))
     return picture.convert("RGB")
+
+
+def _with_8_bits(picture: Image.Image) -> Image.Image:
+    """A conversion would clip all but the darkest values. Floats and 32 bits get the least usual range that fits."""
+    wide, has_16_bits = picture.convert("F"), "16" in picture.mode or (picture.format, picture.mode) == ("PPM", "I")
+    most = 65535 if has_16_bits else cast(float, wide.getextrema()[1])
+    white = next((own for own in (1, 255, 65535) if most <= own), most)
+    return wide.point(lambda value: value * (255 / white) + 0.5).convert("L")

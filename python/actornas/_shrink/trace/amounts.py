@@ -16,9 +16,9 @@ _LEAST_SHARE = 0.001
 def count(original: Original) -> float:
     """Returns the FLOPs or the parameters, as the table has them."""
     if original.request.measure == "parameters":
-        return float(sum(parameter.numel() for parameter in original.given.parameters()))
+        return float(sum(parameter.numel() for parameter in original.untrimmed.parameters()))
     call, rows = original.timed_call()
-    return flops(call.repeat, original.module) / rows
+    return flops(call.repeat, original.usual()) / rows
 
 
 def resolve(original: Original, whole: float) -> None:

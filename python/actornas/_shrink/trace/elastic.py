@@ -52,6 +52,7 @@ class Elastic:
     Attributes:
         groups: the full width of each group, by the name of the first layer that has it.
         whole: the layers that have channels which cannot shrink, by the reason.
+        unread: the places among the tensors of the result that may lose channels.
         kept: the tensors that the user wants as they are.
         sums: the steps that add a branch to a residual stream.
         streams: the groups of those steps.
@@ -61,8 +62,8 @@ class Elastic:
     sums: Sequence[str] = ()
     streams: frozenset[str] = frozenset()
 
-    def __init__(self, program: Program, call: Call) -> None:
-        self.program = program
+    def __init__(self, program: Program, call: Call, unread: Collection[int] = ()) -> None:
+        self.program, self.unread = program, frozenset(unread)
         self.whole: dict[str, list[str]] = {}
         dims, effects, flops = self._follow(call)
         names = self._name_groups(dims)
@@ -139,7 +140,8 @@ class Elastic:
                     effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name])
                 for name in dead:
                     del values[name]
-        outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]
+        read = (name for place, name in enumerate(names_in(program.outputs)) if place not in self.unread)
+        outputs = [name for name in read if getattr(dims[name], "dims", ())]
         for name in [*program.inputs, *outputs]:
             for dim in getattr(dims[name], "dims", ()):
                 dim.lock("a further output" if name in outputs[1:] else "")

@@ -52,13 +52,16 @@ def drop_fragile_groups(elastic: Elastic, call: Call, expected: list[Any]) -> No
     generator = torch.Generator().manual_seed(0)
     found = {group: torch.randperm(size, generator=generator).tolist() for group, size in elastic.groups.items()}
 
+    def read(results: list[Any]) -> list[Any]:
+        return [result for place, result in enumerate(results) if place not in elastic.unread]
+
     def works(groups: list[str]) -> bool:
         program = elastic.reordered({group: found[group] for group in groups})
         halved = Shape({**elastic.groups, **{group: (elastic.groups[group] + 1) // 2 for group in groups}})
         try:
-            narrow = _run(elastic, program, halved, call)
-            return agree(_run(elastic, program, elastic.full(), call), expected) and all(
-                one.shape == other.shape for one, other in zip(narrow, expected)
+            narrow = read(_run(elastic, program, halved, call))
+            return agree(read(_run(elastic, program, elastic.full(), call)), read(expected)) and all(
+                one.shape == other.shape for one, other in zip(narrow, read(expected))
             )
         except Exception:  # noqa: BLE001 - a wrong size may raise anything
             return False

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 import torch
+from torch.utils import _pytree as pytree
 
 from ..._client.launcher import ConfigurationError
 from ..._job import checks, training_check
@@ -81,6 +82,34 @@ def checked_goal(original: Original, elastic: Elastic) -> Goal:
         if agree(fewer, rows) and not any(differ(numbers[name], others.get(name), 1e-3) for name in numbers):
             return dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, is_skipped=True))
     return goal
+
+
+@torch.no_grad()
+def unread_outputs(original: Original) -> dict[int, str]:
+    """Returns the hidden states that are not compared, and on which no number of the user's functions depends.
+
+    Each has its place among the tensors of the result, and its name.
+    """
+    goal, model, batch = original.goal, original.module, original.rows(2)
+    names = [name for name, _ in padding.named(original.call(batch).repeat(model))]
+
+    def numbers(spoiled: str | None) -> list[torch.Tensor]:
+        def spoil(_: object, args: object, result: Any) -> Any:
+            tensor: object = dict(padding.named(result)).get(spoiled or "?")
+            return pytree.tree_map_only(torch.Tensor, lambda own: own * torch.nan if own is tensor else own, result)
+
+        with model.register_forward_hook(spoil):
+            result = goal.comparison.read(model, batch) if goal.comparison.read else original.call(batch).repeat(model)
+            found = goal.comparison.pairs(result, result, goal.padding.masks(original.call(batch), batch))
+            own = [torch.nan if value is None else value for value in _numbers(goal, model, batch).values()]
+            return [torch.tensor(own), *(rows for _, rows, _ in found)]
+
+    def is_unread(name: str) -> bool:
+        with contextlib.suppress(Exception):
+            return agree(numbers(name), numbers(None))
+        return False
+
+    return {place: name for place, name in enumerate(names) if place and "hidden_state" in name and is_unread(name)}
 
 
 def _turned_steps(original: Original, network: Network, rule: padding.Padding) -> frozenset[str]:

@@ -182,4 +182,6 @@ def _laid_out(images: Any, weight: Any, bias: Any = None, stride: Sequence[int] 
 
 @functools.cache
 def _function(target: Any) -> Any:
+    if target == "aten.copy.default":  # an assignment to a slice. PyTorch has a gradient only for it in place
+        return lambda place, values, *_: place.clone().copy_(values)
     return functools.reduce(getattr, target.split("."), torch.ops) if isinstance(target, str) else target

@@ -66,7 +66,8 @@ class Original:
 
     Attributes:
         given: a copy of the model on the CPU. It may share the model's large tensors.
-        pristine: the same, but with two factors in the place of some tables of embeddings.
+        untrimmed: the same with all of its tokens. The bounds are shares of its costs.
+        pristine: `given`, but with two factors in the place of some tables of embeddings.
         tables: the paths of these.
         types: the tensors that have 16 bits in the user's model, each with the name of that type.
         training: the classes whose modules run in training mode.
@@ -86,6 +87,7 @@ class Original:
         self.given = self.pristine = copy_of(
             model, lambda tensor: widened(tensor.to("cpu", copy=changes_itself or tensor.numel() < _SHARED_ELEMENTS))
         )
+        self.untrimmed = request.trimming.untrimmed if request.trimming else self.given
         self.tables: list[str] = []
         self._protect = own_mappings()
         self._read = request.outputs if callable(request.outputs) else None
@@ -106,7 +108,8 @@ class Original:
         vars(self).pop("module", None)
         calls = [*map(self.call, self.batches("train", range(_BATCHES_OF_WORDS if paths else 0)))]
         counts = {path: word_tables.counts(self.module, path, calls) for path in paths}
-        self.pristine, self.tables = word_tables.factorized(self.given, counts), paths
+        chances = self.request.trimming.chances if self.request.trimming else None
+        self.pristine, self.tables = word_tables.factorized(self.given, counts, chances), paths
         kinds = {path: self.types[name] for path in paths if (name := f"{path}.weight") in self.types}
         self.types |= {f"{path}.{factor}.weight": kind for path, kind in kinds.items() for factor in (0, 1)}
         vars(self).pop("module", None)
@@ -118,7 +121,9 @@ class Original:
 
     def usual(self) -> torch.nn.Module:
         """Returns such a copy with the tables that the user's model has."""
-        return self.as_traced(self.given, self.device) if self.tables else self.module
+        return (
+            self.module if not (self.tables or self.request.trimming) else self.as_traced(self.untrimmed, self.device)
+        )
 
     def as_traced(self, module: torch.nn.Module, device: torch.device | None = None) -> torch.nn.Module:
         """Returns a copy of a module that runs as the traced model does. Without a device, it is on the CPU."""
@@ -354,7 +359,8 @@ class Original:
         # The first output keeps the scale of the user's loss.
         unit = next((output.scale for output in described if output.kind == VALUES), 1) if self.has_loss else 1
         described = [dataclasses.replace(output, scale=output.scale / unit) for output in described]
-        return Goal(self.task, Comparison(described, self._read), rule, self.has_loss)
+        splitting = request.trimming.teaching if request.trimming else None
+        return Goal(self.task, Comparison(described, self._read), rule, self.has_loss, splitting)
 
     def _known_kinds(self, batch: Batch, result: Result) -> Known:
         """The model's config says what its own result is. For any other, the user's loss may tell."""
@@ -428,6 +434,10 @@ class Original:
         if has_batches and self.splits["train"].batches_per_pass(self.data.batch_size) < _LEAST_BATCHES:
             return 0
         return min(self._given_rows // 10, 2 * self._affordable_rows(self.request.seconds))
+
+    def most_reported(self) -> int:
+        """Returns the rows that report in a call with any time."""
+        return min(self._given_rows // 10, 2 * self._affordable_rows(math.inf))
 
     def _affordable_rows(self, seconds: float | None) -> int:
         flops = _HELD_FLOPS_PER_SECOND * (seconds or _USUAL_SECONDS) * self._speed

@@ -7,12 +7,13 @@ import dataclasses
 import math
 import os
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from time import monotonic
 from typing import Any
 
 import torch
 
+from ..._client.diagnostics import warn
 from ..._client.launcher import ConfigurationError
 from ..._job import reloading
 from ..._job.calls import Call
@@ -23,13 +24,21 @@ from ..deliver import export
 from ..deliver.model_files import Description
 from ..distil.distillation import Goal
 from ..modules.blueprints import Blueprint
-from ..modules.module_space import ModuleSpace, free_space, needs_smaller_tables, whole_layers, whole_text
+from ..modules.module_space import (
+    ModuleSpace,
+    free_space,
+    has_model_within,
+    needs_smaller_tables,
+    trimmed_share,
+    whole_layers,
+    whole_text,
+)
 from ..repair import calibration
 from ..search import quality
 from ..search.space import Space
 from . import attention, equivalence, layers, unused_layers, word_tables
 from .elastic import Elastic
-from .goal_check import checked_goal
+from .goal_check import checked_goal, unread_outputs
 from .network import Network
 from .original import Original
 from .tracing import Program, trace
@@ -115,6 +124,9 @@ def _prepare(original: Original) -> Prepared:
     unchanged = elastic.program
     if needs_smaller_tables(original, free_space(original, elastic.copy())):
         elastic = _with_smaller_tables(original, elastic, example, samples)
+    if not has_model_within(original, free_space(original, elastic.copy())) and (unread := unread_outputs(original)):
+        elastic = _traced(original, example, samples, unread)[0]
+        warn(f"To meet the bound, the model may get narrower in {' and '.join(unread.values())}, which nothing reads.")
     goal = checked_goal(original, elastic)
     free = free_space(original, elastic)
     choice = ModuleSpace(original, free, small)
@@ -149,8 +161,10 @@ def _prepare(original: Original) -> Prepared:
     )
 
 
-def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> tuple[Elastic, Call]:
-    """Returns the checked trace, and a call of few rows."""
+def _traced(
+    original: Original, example: Call, samples: Mapping[str, Call], unread: Collection[int] = ()
+) -> tuple[Elastic, Call]:
+    """Returns the checked trace, and a call of few rows. `unread` has the places of outputs that may shrink."""
     module, few = original.module, original.checked_rows
     batches = [*original.batches("train", range(2), few), *original.batches("valid", [0], few)]
     calls = [original.call(batch) for batch in [*batches, original.rows(2), original.rows(3)]]
@@ -165,7 +179,7 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
     with attention.traceable(copy), without_fast_path():
         program = trace(copy, [traced, example, *calls, *samples.values()])
     frozen = frozenset(reloading.unsaved(original.pristine) & program.parameters)
-    elastic = Elastic(dataclasses.replace(program, frozen=frozen, types=original.types), example)
+    elastic = Elastic(dataclasses.replace(program, frozen=frozen, types=original.types), example, unread)
     examples = [(call, outputs(module, call)) for call in ([traced, calls[2]] if few else [traced, calls[2], calls[4]])]
     equivalence.require_same(elastic, examples)
     equivalence.require_same_sizes(elastic, module, samples)
@@ -204,8 +218,8 @@ def _description(
 ) -> Description:
     model, given, tensors = original.pristine, original.given, elastic.program.tensors
     costs = {
-        "flops": elastic.cost("flops", elastic.full()) / rows,
-        "parameters": sum(parameter.numel() for parameter in given.parameters()),
+        "flops": elastic.cost("flops", elastic.full()) / rows / trimmed_share(original),
+        "parameters": sum(parameter.numel() for parameter in original.untrimmed.parameters()),
     }
     traced = traced_names(original, elastic)
     facts = {
@@ -217,7 +231,8 @@ def _description(
     goal: dict[str, Any] = {"amounts": list(original.request.amounts), "at_least": at_least}
     goal["max_loss"] = original.request.max_loss
     stated = {name: value for name, value in goal.items() if value}
-    return Description(blueprint, facts, dict(layers.widths(model, tensors)), rows, untraced, stated)
+    vocabulary = original.request.trimming.kept if original.request.trimming else None
+    return Description(blueprint, facts, dict(layers.widths(model, tensors)), rows, untraced, stated, vocabulary)
 
 
 def _try_result(original: Original, space: Space, example: Call, samples: Mapping[str, Call]) -> None:

@@ -70,14 +70,20 @@ def with_factors(model: nn.Module, paths: Iterable[str]) -> nn.Module:
 
 
 @torch.no_grad()
-def factorized(model: nn.Module, read: Mapping[str, torch.Tensor]) -> nn.Module:
-    """Returns a copy whose tables hold their principal components. `read` has the counts of each table."""
+def factorized(model: nn.Module, read: Mapping[str, torch.Tensor], chances: torch.Tensor | None = None) -> nn.Module:
+    """Returns a copy whose tables hold their principal components.
+
+    Args:
+        read: the counts of each table.
+        chances: how likely other texts have each token, if that is known.
+    """
     made = with_factors(model, read)
     for path, times in read.items():
         words = member(model, path).weight
         # The root keeps the most frequent words, and the padding, from taking all.
         weights = _SHARE_OF_THE_DATA * times.sqrt() / times.sqrt().sum().clamp(min=1)
-        weights += (1 - _SHARE_OF_THE_DATA) / len(words)
+        others = chances if chances is not None and len(chances) == len(words) else torch.ones(len(words))
+        weights += (1 - _SHARE_OF_THE_DATA) * others / others.sum()
         directions = torch.linalg.eigh(((words.T * weights) @ words).double()).eigenvectors.flip(1).to(words.dtype)
         table, projection = member(made, path)
         table.weight.copy_(words @ directions)

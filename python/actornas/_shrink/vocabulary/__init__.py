@@ -1,0 +1,1 @@
+"""Keeps the tokens that the languages of the data need."""
