@@ -51,7 +51,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, scaling, slow_worker, stopped, demo, writing, longer; one_stage and lookup, which need 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth,"
-              + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_speed, shrink_quality, shrink_search and shrink_onnx, which need PyTorch. Default: the first six.")
+              + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_speed, shrink_quality, shrink_search, shrink_onnx and shrink_serving, which need PyTorch. Default: the first six.")
   private Set<Part> parts =
       EnumSet.of(Part.STEP, Part.SCALING, Part.SLOW_WORKER, Part.STOPPED, Part.DEMO, Part.WRITING);
 
@@ -78,7 +78,7 @@ public final class Benchmarks implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Folder of the data sets for shrink, shrink_speed, shrink_quality, shrink_search and shrink_onnx. Default: ${DEFAULT-VALUE}.")
+          "Folder of the data sets for shrink, shrink_speed, shrink_quality, shrink_search, shrink_onnx and shrink_serving. Default: ${DEFAULT-VALUE}.")
   private Path data = Path.of("data");
 
   @Option(
@@ -209,6 +209,7 @@ public final class Benchmarks implements Callable<Integer> {
       case SHRINK_QUALITY -> PublishedModels.measure("published_quality.py", jobs, data, shown);
       case SHRINK_SEARCH -> PublishedModels.measure("published_search.py", jobs, data, shown);
       case SHRINK_ONNX -> PublishedModels.measure("published_onnx.py", jobs, data, shown);
+      case SHRINK_SERVING -> PublishedModels.measure("published_serving.py", jobs, data, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");
     }
