@@ -21,7 +21,8 @@ import torch
 from actornas._client.launcher import find
 from actornas._job.calls import Call
 from actornas._shrink.deliver import onnx_files
-from actornas._shrink.deliver.onnx_texts import IDS, MASK, Interface
+from actornas._shrink.deliver.onnx_texts import Interface
+from actornas._shrink.user_types import IDS, MASK
 
 EMBEDDER = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 DECODER = "HuggingFaceTB/SmolLM2-135M-Instruct"

@@ -24,11 +24,11 @@ TEXTS = ["A stirring film about Paris.", "El niño compró un paraguas en Łód�
 PROMPT, NEW_TOKENS = "The capital of France is", 12
 # The name of a folder, the original, and the options.
 MODELS = [
-    ("embedder", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.5 --time 100s --onnx"),
-    ("equal", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.7 --time 80s --for llama.cpp"),
+    ("embedder", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.5 --time 150s --onnx"),
+    ("equal", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.7 --time 120s --for llama.cpp"),
     ("trimmed", "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",
-     "--parameters 0.22 --trim-vocabulary --time 200s --onnx"),
-    ("classifier", "distilbert/distilbert-base-uncased-finetuned-sst-2-english", "--flops 0.5 --time 150s --onnx"),
+     "--parameters 0.22 --trim-vocabulary --time 240s --onnx"),
+    ("classifier", "distilbert/distilbert-base-uncased-finetuned-sst-2-english", "--flops 0.5 --time 200s --onnx"),
     ("decoder", "HuggingFaceTB/SmolLM2-135M-Instruct", "--no-chat --flops 0.75 --time 9m --for llama.cpp,optimum"),
 ]  # fmt: skip
 
@@ -55,8 +55,8 @@ USES = {
         ".map((row) => row.sort((a, b) => a.label.localeCompare(b.label)).map((own) => own.score));",
     },
     "text-generation": {
-        "Use": WRITES,
-        "transformers": f"found = pipe(PROMPT, {GENERATE})[0]['generated_text']",
+        "Use": "model.float()\n" + WRITES,  # the other runtimes have 32 bits too
+        "transformers": f"pipe.model.float()\nfound = pipe(PROMPT, {GENERATE})[0]['generated_text']",
         "ONNX Runtime": f"found = tokenizer.decode(ids[: {NEW_TOKENS} - 20])",
         "Optimum": TOKENS + WRITES,
         "Transformers.js": f"const found = (await pipe(PROMPT, {{ max_new_tokens: {NEW_TOKENS} }}))[0].generated_text;",
@@ -98,7 +98,8 @@ class Folder:
             (script := self.tools / "main.mjs").write_text(code, "utf-8")
             return self.printed("node", script)
         older = [str(self.tools / "older")] * (is_older or title in ("Optimum", "fastembed"))
-        start = f"import json, sys\nsys.path[:0] = {older}\nsys.modules.update(actornas=None, kernels=None)\n"
+        start = f"import json, sys\nsys.path[:0] = {older}\nsys.modules['actornas'] = None\n"
+        start += "sys.modules['kernels'] = None\n" * len(older)  # it is too new for them
         return self.printed(sys.executable, "-I", "-c", f"{start}{''.join(given)}{lines}\nprint(json.dumps(found))")
 
     def printed(self, *command):

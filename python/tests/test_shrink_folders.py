@@ -17,10 +17,13 @@ import transformers
 import yaml
 from actornas._job.calls import Call
 from actornas._shrink import command, runtimes
-from actornas._shrink.libraries import adapters, folders, layout, serving
+from actornas._shrink.libraries import adapters, configs, folders, layout, serving
 from actornas._shrink.libraries.sentence_transformers import SentenceTransformers
+from actornas._shrink.modules import blueprints
+from actornas._shrink.modules.rebuilding import rebuild
 from actornas._shrink.source import Source
 from actornas._shrink.split import pictures
+from actornas._shrink.trace.network import Network
 from PIL import Image
 from sentence_transformers import SentenceTransformer
 from shrink_case import prepare
@@ -73,7 +76,8 @@ class LayoutTest(FolderCase):
         )
         Path("given/README.md").write_text(f"---\n{head}\n---\n")
         Path("given/Licence-Model.rst").write_text("terms")
-        Path("given/trainer_state.json").write_text(json.dumps(self.home))
+        for name in "trainer_state.json", "driver_licenses_train.csv", "notices.jsonl", "vocab.csv", "word2vec.model":
+            Path("given", name).write_text(json.dumps(self.home))
         layout.edit(
             Path("given/config.json"), lambda own: own | {"_name_or_path": self.home, "gradient_checkpointing": False}
         )
@@ -122,7 +126,8 @@ class LayoutTest(FolderCase):
         model.max_seq_length = 9
         self.assertEqual((written("short").max_seq_length, read("short/modules.json")), (9, read("given/modules.json")))
         model.prompts = {"query": "w5 "}
-        self.assertEqual(written("prompted").prompts["query"], "w5 ")
+        with self.assertWarnsRegex(UserWarning, "other settings"):
+            self.assertEqual(written("prompted").prompts["query"], "w5 ")
         self.assertIsNone(read("prompted/tokenizer.json")["truncation"])
 
     def test_a_config_keeps_its_older_keys_and_gains_a_size_that_no_longer_follows(self):
@@ -153,6 +158,10 @@ class LoadingTest(FolderCase):
         other = {name: size for name, size in sizes["base"].items() if "layer.0.attention.self.num_att" not in name}
         other["encoder.layer.1.attention.self.num_attention_heads"] = 2
         self.assertIn("num_attention_heads", refusal(numbers=unknown, base=other))
+        self.assertIn("the layers", refusal(version=transformers.__version__ + "0", probe=sizes["probe"][::-1]))
+        layout.write(Path("small/config.json"), config | {"layer_sizes": sizes | {"version": "4"}})
+        attention = type(names["model"]).from_pretrained("small").encoder.layer[0].attention.self
+        self.assertEqual(attention.num_attention_heads * attention.attention_head_size, len(attention.query.weight))
         renamed = {name.replace("0.output.LayerNorm", "0.output.norm"): own.clone() for name, own in weights.items()}
         safetensors.torch.save_file(renamed, "small/model.safetensors", {"format": "pt"})
         self.assertIn("output.LayerNorm", refusal())
@@ -165,6 +174,30 @@ class LoadingTest(FolderCase):
         prepared = prepare(embedder(transformers.T5EncoderModel(config), "given"), None, tiny.TEXTS, bounds=[0.7])
 
         self.assertTrue(prepared.blueprint["by_config"])
+
+    def test_layers_of_several_kinds_keep_their_places_unless_the_folder_has_code(self):
+        ids = dict.fromkeys(("pad_token_id", "bos_token_id", "eos_token_id", "cls_token_id", "sep_token_id"), 0)
+        sizes = tiny.SIZES | {"num_hidden_layers": 5, "vocab_size": len(tiny.WORDS)} | ids
+        model = transformers.ModernBertModel(config := transformers.ModernBertConfig(**sizes)).eval()
+
+        prepared = prepare(model, None, tiny.tokens(), equal_layers=True, bounds=[0.7])
+
+        self.assertEqual([*prepared.blueprint["removals"].values()], [{"layers.4": "deleted"}])
+        self.assertFalse(configs.has_own_kinds(config))
+        configs._set_depth(config, "encoder", 5, [0, 3, 4])
+        self.assertTrue(configs.has_own_kinds(config))
+
+    def test_a_model_for_masked_words_takes_a_head_with_a_pooler(self):
+        model = tiny.bert(transformers.BertForMaskedLM)
+        prepared = prepare(model, None, tiny.tokens(), bounds=[0.7])
+        space = prepared.space
+        shape = space.shape(space.design(0.7))
+        tensors = Network.sharing(space.elastic.program).part(space.elastic.variant(shape)).tensors
+        rebuild(model, tensors, blueprints.recipe(prepared.blueprint, shape)).save_pretrained("small")
+
+        loaded = transformers.AutoModelForSequenceClassification.from_pretrained("small", trust_remote_code=True)
+
+        self.assertEqual(loaded(**tiny.tokens()).logits.shape, (32, 2))
 
     def test_three_heads_shrink_with_the_stream_that_they_must_divide(self):
         model = llama(hidden_size=96, num_attention_heads=3, num_key_value_heads=3, num_hidden_layers=1)
@@ -222,10 +255,31 @@ class InputTest(FolderCase):
         decoder = peft.get_peft_model(llama(), peft.LoraConfig(r=2, init_lora_weights=False, task_type="CAUSAL_LM"))
         decoder.save_pretrained("beside")
 
-        for name, given in {"alone": model, "beside": decoder.eval()}.items():
+        tiny.saved(tiny.bert(transformers.BertForMaskedLM), "masked")
+        encoder = transformers.BertModel.from_pretrained("masked")
+        (encoder := peft.get_peft_model(encoder, peft.LoraConfig(r=2, init_lora_weights=False))).save_pretrained("bare")
+
+        for name, given in {"alone": model, "beside": decoder.eval(), "bare": encoder.eval()}.items():
             merged = self.loaded(name).model
             self.assertEqual([own for own, _ in merged.named_parameters() if "lora" in own], [])
-            torch.testing.assert_close(merged(**tiny.tokens()).logits, given(**tiny.tokens()).logits, atol=1e-4, rtol=0)
+            torch.testing.assert_close(merged(**tiny.tokens())[0], given(**tiny.tokens())[0], atol=1e-4, rtol=0)
+        layout.edit(Path("bare/adapter_config.json"), lambda own: own | {"auto_mapping": None})
+        self.assertRaisesRegex(actornas.ConfigurationError, "task_type", self.loaded, "bare")
+        model.disable_adapter_layers()
+        torch.testing.assert_close(adapters.merged(model)(**tiny.tokens())[0], model(**tiny.tokens())[0])
+
+    def test_an_adapter_has_the_licence_of_its_model_too(self):
+        for name, licence in {"base": "cc-by-nc-4.0", "adapter": "mit"}.items():
+            Path(name).mkdir()
+            Path(name, "README.md").write_text(f"---\nlicense: {licence}\n---\n")
+            Path(name, "LICENSE").write_text(licence)
+        layout.write(Path("base/config.json"), {})
+        layout.write(Path("adapter/adapter_config.json"), {"base_model_name_or_path": "base"})
+
+        layout.copy_terms(Source("adapter").small_files(), Path())
+
+        self.assertEqual(Source("adapter").card()["license"], ["cc-by-nc-4.0", "mit"])
+        self.assertEqual({file.read_text() for file in Path().glob("*LICENSE")}, {"cc-by-nc-4.0", "mit"})
 
     def test_a_model_that_counts_its_positions_from_two_gets_no_longer_rows(self):
         config = transformers.RobertaConfig(vocab_size=len(tiny.WORDS), max_position_embeddings=10, **tiny.SIZES)

@@ -90,6 +90,17 @@ class TokenizerTest(unittest.TestCase):
 
         self.assertEqual(found.tolist(), small(LATER, **options)["input_ids"].tolist())
 
+    def test_rows_that_grow_unequally_get_the_padding_of_their_tokenizer(self):
+        whole = tokenizer("WordPiece")
+        whole.pad_token, whole.padding_side = "</s>", "left"
+        pieces, kept, small = halved(whole)
+        rows = [text for text in LATER if len(whole(text).input_ids) == 9]
+
+        found = Resplit(pieces, kept, True, 64, False)(whole(rows, return_tensors="pt")).batch
+
+        self.assertIn(0, found["attention_mask"][:, 0])
+        self.assertEqual(found["input_ids"].tolist(), small(rows, padding=True).input_ids)
+
     def test_the_unseen_tokens_of_a_language_come_before_those_of_another_with_the_same_letters(self):
         pieces = Pieces(whole := tokenizer("WordPiece"))
         torch.manual_seed(0)
@@ -135,9 +146,10 @@ class ModelTest(unittest.TestCase):
 
     def test_a_decoder_keeps_its_special_tokens_and_pays_for_each_part_of_a_word(self):
         whole = tokenizer("BPE")
+        whole.add_special_tokens({"extra_special_tokens": ["<ink>"]})  # it has no row
         torch.manual_seed(0)
         config = transformers.LlamaConfig(
-            vocab_size=len(whole), eos_token_id=whole.sep_token_id, tie_word_embeddings=True, **tiny.SIZES
+            vocab_size=len(whole) - 1, eos_token_id=whole.sep_token_id, tie_word_embeddings=True, **tiny.SIZES
         )
         model = transformers.LlamaForCausalLM(config).eval()
         Path("test.jsonl").write_text("".join(json.dumps({"messages": [{"content": own}]}) + "\n" for own in LATER))
@@ -157,7 +169,7 @@ class ModelTest(unittest.TestCase):
         own = transformers.AutoTokenizer.from_pretrained("small")
         loaded = transformers.AutoModelForCausalLM.from_pretrained("small", trust_remote_code=True)
         self.assertEqual(
-            (loaded.generation_config.eos_token_id, loaded.config.vocab_size), (own.sep_token_id, len(own))
+            (loaded.generation_config.eos_token_id, loaded.config.vocab_size), (own.sep_token_id, len(own) - 1)
         )
         self.assertLess(len(own), 0.7 * len(whole))
         losses, count = 0.0, 0

@@ -43,6 +43,7 @@ class Folder:
     ranks: bool = False
     is_trimmed: bool = False
     has_equal_layers: bool = True
+    has_code: bool = False
     keeps_heads: bool = True
     onnx: Sequence[str] | None = ("input_ids", "past_key_values.0.key")
     path: str = ""
@@ -100,7 +101,7 @@ class Runtime:
 def _pipeline(folder: Folder) -> list[str]:
     if folder.library == "sentence-transformers" or folder.task == "question-answering":
         return []
-    trust = ", trust_remote_code=True" * (not folder.has_equal_layers)
+    trust = ", trust_remote_code=True" * folder.has_code
     if folder.ranks:
         return ["from sentence_transformers import CrossEncoder", f"model = CrossEncoder({folder.quoted}{trust})"]
     return ["from transformers import pipeline", f'pipe = pipeline("{folder.task}", {folder.quoted}{trust})']

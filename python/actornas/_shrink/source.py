@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
-import fnmatch
 import functools
 import importlib
 import json
@@ -20,13 +19,18 @@ from .._client.launcher import ConfigurationError
 _WEIGHTS = "model.safetensors", "pytorch_model.bin"
 ADAPTER, CARD = "adapter_config.json", "README.md"
 # No other file is passed on. A training leaves its paths, its logs and its data in the same folder.
-TERMS = "*licen[cs]e*", "notice*", "copying*", "use_policy*"
-VOCABULARY = "tokenizer.json", "vocab.*", "merges.txt", "added_tokens.json", "*.model", "*.spm", "bpe.codes"
-TOKENIZER = "tokenizer_config.json", "special_tokens_map.json", "chat_template.*", "normalizer.json", *VOCABULARY
-PROCESSOR = ("*processor_config.json",)
-MODULES = "modules.json", "sentence_*_config.json", "config_sentence_transformers.json", "[0-9]*_*/config.json"
-CONFIGS = "config.json", "generation_config.json"
-_SMALL_FILES = CARD.lower(), *TERMS, *TOKENIZER, *PROCESSOR, *MODULES, *CONFIGS
+TERMS = (r"(\w+[-_])?(licen[cs]e|notice|copying|use_policy)([-_]\w+|-\w+-[\d.]+)?(\.(txt|md|rst|pdf|mit|apache))?",)
+VOCABULARY = (
+    r"tokenizer\.json",
+    r"(vocab|merges|added_tokens)\.(json|txt)",
+    r"(tokenizer|spiece|spm|sentencepiece)(\.bpe)?\.model",
+    r"(source|target)\.spm|bpe\.codes",
+)
+TOKENIZER = r"(tokenizer_config|special_tokens_map|normalizer)\.json", r"chat_template\.(jinja|json)", *VOCABULARY
+PROCESSOR = (r"(video_)?(pre)?processor_config\.json",)
+MODULES = r"(modules|sentence_\w+_config|config_sentence_transformers)\.json", r"\d+_\w+/config\.json"
+CONFIGS = (r"(generation_)?config\.json",)
+_SMALL_FILES = re.escape(CARD), *TERMS, *TOKENIZER, *PROCESSOR, *MODULES, *CONFIGS
 
 
 @dataclasses.dataclass(frozen=True)
@@ -215,7 +219,11 @@ class Source:
     def small_files(self) -> dict[str, Path]:
         """Returns those that a smaller model may inherit, by their names."""
         own = self._small_files() if self.is_folder else _of_hub(self)
-        return own if self.base is self else self.base.small_files() | own
+        if self.base is self:
+            return own
+        inherited = self.base.small_files()
+        both = (name for name in matching(own, TERMS) if name in inherited)
+        return inherited | own | {f"base-{name}": inherited[name] for name in both}
 
     def _small_files(self) -> dict[str, Path]:
         names = matching(self._names(), _SMALL_FILES)
@@ -236,27 +244,24 @@ class Source:
             ) from error
 
     def card(self) -> dict[str, Any]:
-        """Returns the metadata of the model card. Those of an adapter add to its model's."""
+        """Returns the metadata of the model card. An adapter has its model's too, and both licences."""
         hub, yaml = map(importlib.import_module, ("huggingface_hub", "yaml"))
         inherited, file = {} if self.base is self else self.base.card(), self.small_files().get(CARD)
         text = file.read_text("utf-8-sig", "replace") if file else ""
         if not text.lstrip().startswith("---"):
             return inherited
         try:
-            return inherited | dict(hub.ModelCard(text, ignore_metadata_errors=True).data.to_dict())
+            own = dict(hub.ModelCard(text, ignore_metadata_errors=True).data.to_dict())
         except (ValueError, TypeError, yaml.YAMLError) as error:
             warn(f"The head of {CARD} of {self.name} is no valid YAML, so its licence is unknown: {error!s:.120}")
             return inherited
+        named = [found["license"] for found in (inherited, own) if "license" in found]
+        licences = [*dict.fromkeys(one for entry in named for one in (entry if isinstance(entry, list) else [entry]))]
+        return inherited | own | ({"license": licences} if named[1:] and licences[1:] else {})
 
 
 def matching(names: Iterable[str], patterns: Iterable[str]) -> list[str]:
-    """Ignores the case. A star stands for no slash."""
-    depths = {pattern: pattern.count("/") for pattern in patterns}
-    return [
-        name
-        for name in names
-        if any(name.count("/") == depth and fnmatch.fnmatchcase(name.lower(), own) for own, depth in depths.items())
-    ]
+    return [*filter(re.compile("|".join(patterns), re.IGNORECASE).fullmatch, names)]
 
 
 @functools.cache

@@ -13,3 +13,6 @@ Result = Any
 
 Leaf = Any
 """One part of a flattened result. It is usually a tensor, but may be a number or None."""
+
+IDS, MASK = "input_ids", "attention_mask"
+"""The keys of a batch of tokens."""

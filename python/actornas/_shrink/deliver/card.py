@@ -99,6 +99,7 @@ def card(record: dict[str, Any], lines: list[str], folder: runtimes.Folder, inhe
     names = " and ".join(map(_code, named if isinstance(named, list) else [named]))
     terms = f"The original has the licence {names}." if named else "The original's files name no licence."
     revision = f" Its revision was {_code(original['revision'])}." if original["revision"] else ""
+    revision += f" It was an adapter for {_code(original['base'])}." if original["base"] else ""
     parts = [
         f"# A smaller {_code(original['name'])}",
         "actor-nas has removed channels or layers of the original, and distilled the original into the rest."

@@ -18,7 +18,6 @@ import torch
 from torch.utils import _pytree as pytree
 
 from ..._job.calls import Call
-from ..._job.outputs import agree
 from ..._supernet.torch_tensors import COARSE
 from .. import libraries
 from ..trace.mappings import plain_call
@@ -26,14 +25,16 @@ from ..trace.network import Network
 from ..trace.padding import named, rule_for
 from ..trace.preparation import Prepared
 from ..trace.tracing import Program, Ref, needed
-from ..user_types import Leaf, Model
+from ..user_types import IDS, MASK, Leaf, Model
 from . import export
-from .onnx_texts import IDS, MASK, PAST, POSITIONS, PRESENT, TYPES, Interface, usual_value
+from .onnx_texts import PAST, POSITIONS, PRESENT, TYPES, Interface, usual_value
 
 # The format allows 2 GB in one file.
 _LARGEST_FILE = 1_900_000_000
 # The oldest version that PyTorch writes, and so the one that most runtimes read.
 _OPSET = 18
+# A deep decoder amplifies rounding errors to a thousandth. A wrong mask or position changes far more.
+_ROUNDING = 0.01
 
 
 class Format:
@@ -100,6 +101,7 @@ class Format:
         """Convolutions gain only with fixed ranges, which the calls give. Other layers find theirs as they run."""
         tools, elastic = importlib.import_module("onnxruntime.quantization"), self._prepared.space.elastic
         model = importlib.import_module("onnx").load(file)
+        _fold_transposed(model.graph)
         shapes = {own.name: [dim.dim_value for dim in own.type.tensor_type.shape.dim] for own in model.graph.input}
         del model.graph.value_info[:]  # the quantizer transposes some weights, and keeps their noted shapes
         # With all 8 bits in the weights, the sums overflow on processors without VNNI.
@@ -138,7 +140,8 @@ def write_interface(interface: Interface, file: Path) -> None:
         tensors = interface.example(*sizes)
         found = session.run(None, {name: tensor.numpy() for name, tensor in zip(interface.inputs, tensors)})
         # Nothing reads what a decoder computes for the padding at its beginning.
-        if not agree(*([own[:2] for own in one] for one in (map(torch.from_numpy, found), interface(tensors)))):
+        pairs = ((torch.from_numpy(own[:2]), expected[:2]) for own, expected in zip(found, interface(tensors)))
+        if not all((own - expected).norm() <= _ROUNDING * expected.norm() for own, expected in pairs):
             raise ValueError(f"With {sizes[1]} tokens, the file computes something else than the model")
 
 
@@ -166,6 +169,17 @@ def _converted(traced: Any, inputs: list[str], outputs: list[str]) -> Any:
             [dim if isinstance(dim, int) else dim.value and renamed(dim.value) for dim in value.shape]
         )
     return model
+
+
+def _fold_transposed(graph: Any) -> None:
+    """A head that shares the table of tokens reads it transposed, and the quantizer takes only plain weights."""
+    arrays, weights = importlib.import_module("onnx.numpy_helper"), {own.name: own for own in graph.initializer}
+    for node in [own for own in graph.node if own.op_type == "Transpose" and own.input[0] in weights]:
+        order = [*node.attribute[0].ints] if node.attribute else None
+        graph.initializer.append(
+            arrays.from_array(arrays.to_array(weights[node.input[0]]).transpose(order), node.output[0])
+        )
+        graph.node.remove(node)
 
 
 def _axis(name: str, place: int, rank: int, has_cache: bool) -> str:

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-import importlib
 import inspect
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import torch
-from torch.utils import _pytree as pytree
 
 from ..._job.calls import Call
 from ..._job.copies import member
-from ..libraries import configs
+from ..libraries import configs, decoders
 from ..trace.padding import named
-from ..user_types import Model
+from ..user_types import IDS, MASK, Model
 
-IDS, MASK, TYPES, POSITIONS = "input_ids", "attention_mask", "token_type_ids", "position_ids"
+TYPES, POSITIONS = "token_type_ids", "position_ids"
 PAST, PRESENT = "past_key_values.", "present."
 
 
@@ -30,11 +28,9 @@ class Interface(torch.nn.Module):
         self._takes_dict = bool(call.args) and isinstance(call.args[0], Mapping)
         given = call.args[0] if self._takes_dict else call.kwargs
         self._options = {name: value for name, value in given.items() if not torch.is_tensor(value)}
-        arguments = inspect.signature(model.forward).parameters
-        self._cache = "cache" if "cache" in arguments else "past_key_values"
-        self._heads = _cached_shapes(model, self._cache) if caches else []
+        self._cache, self._heads = decoders.cache_argument(model), decoders.cached_shapes(model) if caches else []
         layers = [f"{place // 2}.{('key', 'value')[place % 2]}" for place in range(len(self._heads))]
-        if layers and POSITIONS in arguments:
+        if layers and POSITIONS in inspect.signature(model.forward).parameters:
             self._plain_inputs = [*dict.fromkeys([*inputs, POSITIONS])]
         self.inputs = [*self._plain_inputs, *(PAST + name for name in layers)]
         self.outputs = [*outputs.values(), *(PRESENT + name for name in layers)]
@@ -50,11 +46,11 @@ class Interface(torch.nn.Module):
     def forward(self, tensors: list[torch.Tensor]) -> list[torch.Tensor]:
         given = self._options | dict(zip(self._plain_inputs, tensors))
         if past := tensors[len(self._plain_inputs) :]:
-            given |= {self._cache: (cache := _new_cache()), "use_cache": True}
+            given |= {self._cache: (cache := decoders.new_cache()), "use_cache": True}
             for layer in range(len(past) // 2):
                 cache.update(past[2 * layer], past[2 * layer + 1], layer)
         found = dict(named(self.model(given) if self._takes_dict else self.model(**given)))
-        return [*(found[path] for path in self._paths), *(_tensors_in(cache) if past else ())]
+        return [*(found[path] for path in self._paths), *(decoders.tensors_in(cache) if past else ())]
 
     def example(self, rows: int, tokens: int, past: int) -> list[torch.Tensor]:
         """Returns inputs of which the last row has padding, as a batch has it: for a decoder at its beginning."""
@@ -83,23 +79,3 @@ def usual_value(name: str, shape: Sequence[Any], ids: torch.Tensor) -> torch.Ten
         return torch.zeros(len(ids), shape[1], 0, shape[3])
     positions = torch.arange(ids.shape[1]).repeat(len(ids), 1)
     return positions if name == POSITIONS else torch.full_like(positions, name == MASK)
-
-
-def _new_cache() -> Any:
-    return importlib.import_module("transformers").DynamicCache()
-
-
-def _tensors_in(cache: Any) -> list[torch.Tensor]:
-    return pytree.tree_leaves([(layer.keys, layer.values) for layer in cache.layers])
-
-
-@torch.no_grad()
-def _cached_shapes(model: Model, argument: str) -> list[tuple[int, int]]:
-    """Returns the heads and their size for the keys and the values of each layer. Other kinds of caches have none."""
-    ids = torch.ones(1, 2, dtype=torch.int64)
-    own = getattr(model(input_ids=ids, use_cache=True), argument, None)
-    kinds = {type(layer).__name__ for layer in getattr(own, "layers", [None])}
-    if not kinds <= {"DynamicLayer", "DynamicSlidingWindowLayer"}:
-        return []
-    model(input_ids=ids, use_cache=True, **{argument: (cache := _new_cache())})
-    return [(tensor.shape[1], tensor.shape[3]) for tensor in _tensors_in(cache)]

@@ -20,7 +20,7 @@ from ..._client.wording import counted
 from ..._job.copies import own_generators
 from ..._job.folder import GRAPH
 from .. import libraries, packages, runtimes
-from ..libraries import folders, layout, serving
+from ..libraries import folders, layout, serving, unequal_layers
 from ..report.assessment import Assessment
 from ..report.assessor import Assessor
 from ..results import SmallerModel
@@ -132,7 +132,8 @@ class Saver:
         return dataclasses.replace(
             serving.described(module, bool(original.request.trimming)),
             library=record["library"],
-            has_equal_layers=not any(staged.glob("*.py")),
+            has_equal_layers=not unequal_layers.are_in(staged),
+            has_code=any(staged.glob("*.py")),
             keeps_heads=serving.keeps_heads(module, original.given),
             onnx=record.get("onnx", {}).get("inputs"),
             path=staged.name,
@@ -163,11 +164,7 @@ class Saver:
     def _record(self, model: SmallerModel, own: Assessment, staged: Path, source: Source | None) -> dict[str, Any]:
         """Returns what shrink.json says in any case."""
         original, goal = self._original, self._prepared.goal
-        is_published, name = (
-            bool(source and not source.is_folder),
-            source.name if source else type(original.given).__name__,
-        )
-        title = name if is_published else os.path.basename(os.path.abspath(name))
+        title = _title(source) if source else type(original.given).__name__
         licence = {key: value for key, value in (source.card() if source else {}).items() if key.startswith("license")}
         scored = (
             f" The scores are those of {counted(len(own.compared.examples), 'labelled row')}." if own.compared else ""
@@ -178,8 +175,9 @@ class Saver:
         return {
             "original": {
                 "name": title,
-                "is_published": is_published,
+                "is_published": bool(source and not source.is_folder),
                 "revision": source.commit if source else None,
+                "base": _title(source.base) if source and source.base is not source else None,
                 "licence": licence,
                 "numbers": self._shown(self._usual),
             },
@@ -255,6 +253,10 @@ class Saver:
             | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}
             for place, file in enumerate(files)
         ]
+
+
+def _title(source: Source) -> str:
+    return os.path.basename(os.path.abspath(source.name)) if source.is_folder else source.name
 
 
 def _prepare_for_browsers(folder: Path) -> None:

@@ -18,8 +18,10 @@ _AUTO_CLASSES = {
     "CAUSAL_LM": "AutoModelForCausalLM",
     "SEQ_CLS": "AutoModelForSequenceClassification",
     "TOKEN_CLS": "AutoModelForTokenClassification",
+    "FEATURE_EXTRACTION": "AutoModel",
     "QUESTION_ANS": "AutoModelForQuestionAnswering",
 }
+_PREFIX = "base_model.model."
 _HEADS = "classifier.weight", "classifier.out_proj.weight", "score.weight"
 
 
@@ -30,10 +32,14 @@ def merged(model: Model) -> Model:
     changed = {identity_of(tensor) for layer in layers.values() for tensor in layer.parameters()}
     made = copy_of(model, lambda tensor: tensor.clone() if identity_of(tensor) in changed else tensor)
     for path, layer in reversed(_layers(made).items()):
-        if unload := getattr(layer, "unload_and_optionally_merge_module", None):
-            made = replaced(made, path, unload(merge=True, safe_merge=False, adapter_names=None))
+        is_off = layer.disable_adapters
+        if is_off and hasattr(layer, "original_module"):
+            made = replaced(made, path, layer.original_module)
+        elif unload := getattr(layer, "unload_and_optionally_merge_module", None):
+            made = replaced(made, path, unload(merge=not is_off, safe_merge=False, adapter_names=None))
         else:
-            layer.merge()
+            if not is_off:
+                layer.merge()
             made = replaced(made, path, layer.get_base_layer())
     for path, wrapper in _wrappers(made).items():
         made = replaced(made, path, wrapper.get_base_model())
@@ -68,16 +74,19 @@ def _obstacle(model: Model) -> str | None:
     return None
 
 
-def auto_class(source: Source, config: Any) -> str | None:
-    """Returns the class for an adapter's task. If the adapter brings a new head, the config gets its size."""
+def described(source: Source, config: Any) -> tuple[str | None, str | None]:
+    """Returns the Auto class of an adapter's task, and the class that it was trained in, as far as it names them.
+
+    If the adapter brings a new head, the config gets its size.
+    """
     if (adapter := source.json(ADAPTER)) is None:
-        return None
+        return None, None
     if file := source.file("adapter_model.safetensors"):
         with importlib.import_module("safetensors").safe_open(file, "pt") as tensors:
             for name in (name for name in tensors.keys() if name.endswith(_HEADS)):  # noqa: SIM118 - it is no dict
                 if (count := tensors.get_slice(name).get_shape()[0]) != config.num_labels:
                     config.num_labels = count
-    return _AUTO_CLASSES.get(adapter.get("task_type"))
+    return _AUTO_CLASSES.get(adapter.get("task_type")), (adapter.get("auto_mapping") or {}).get("base_model_class")
 
 
 def loaded(kind: Any, source: Source, config: Any) -> tuple[Model, list[str]]:
@@ -91,8 +100,17 @@ def loaded(kind: Any, source: Source, config: Any) -> tuple[Model, list[str]]:
     missing, peft = [*report["missing_keys"]], importlib.import_module("peft")
     if not _layers(model):  # transformers itself loads an adapter that lies beside the whole weights
         model = peft.PeftModel.from_pretrained(model, source.name, revision=source.revision)
-        added = peft.load_peft_weights(source.name, "cpu", revision=source.revision)
-        missing = [name for name in missing if not any(own.endswith(f".{name}") for own in added)]
+    # peft only warns of the tensors that fit no layer.
+    added = peft.load_peft_weights(source.name, "cpu", revision=source.revision)
+    added = [name.removeprefix(_PREFIX) for name in added]
+    known = {name.removeprefix(_PREFIX).replace(".default", "") for name in model.state_dict()}
+    known |= {name.replace(".modules_to_save", "") for name in known}
+    if unused := [name for name in added if name not in known]:
+        raise ConfigurationError(
+            f"The adapter of {source.name} has {unused[0]}, which a {config.model_type} of its task lacks. "
+            f"Correct task_type in {ADAPTER}, or merge the adapter yourself."
+        )
+    missing = [name for name in missing if name not in added]
     if obstacle := _obstacle(model):
         raise ConfigurationError(f"The adapter of {source.name} cannot be merged into its model, because {obstacle}.")
     return merged(model), missing

@@ -1,13 +1,16 @@
-"""Turns texts and conversations into the rows of a decoder."""
+"""The rows of a decoder, from texts and conversations, and its cache."""
 
 from __future__ import annotations
 
+import importlib
+import inspect
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import torch
 
 from ..errors import DataError
+from ..user_types import Model
 
 _TOKENS_OF_A_PASSAGE, _TOKENS_OF_A_CHAT = 128, 256
 _MOST_CHARACTERS = 8_000_000
@@ -57,3 +60,27 @@ def have_template(tokenizer: Any, texts: Sequence[str]) -> bool:
 def padded(rows: list[torch.Tensor]) -> dict[str, torch.Tensor]:
     ids, mask = (torch.nn.utils.rnn.pad_sequence(own, True) for own in (rows, [*map(torch.ones_like, rows)]))
     return {"input_ids": ids, "attention_mask": mask}
+
+
+def cache_argument(model: Model) -> str:
+    return "cache" if "cache" in inspect.signature(model.forward).parameters else "past_key_values"
+
+
+def new_cache() -> Any:
+    return importlib.import_module("transformers").DynamicCache()
+
+
+def tensors_in(cache: Any) -> list[torch.Tensor]:
+    return [tensor for layer in cache.layers for tensor in (layer.keys, layer.values)]
+
+
+@torch.no_grad()
+def cached_shapes(model: Model) -> list[tuple[int, int]]:
+    """Returns the heads and their size for the keys and the values of each layer. Other kinds of caches have none."""
+    ids, argument = torch.ones(1, 2, dtype=torch.int64, device=model.device), cache_argument(model)
+    own = getattr(model(input_ids=ids, use_cache=True), argument, None)
+    kinds = {type(layer).__name__ for layer in getattr(own, "layers", [None])}
+    if not kinds <= {"DynamicLayer", "DynamicSlidingWindowLayer"}:
+        return []
+    model(input_ids=ids, use_cache=True, **{argument: (cache := new_cache())})
+    return [(tensor.shape[1], tensor.shape[3]) for tensor in tensors_in(cache)]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import dataclasses
 import json
 import shutil
@@ -13,6 +12,7 @@ from typing import Any
 
 import torch
 
+from ..._client.diagnostics import warn
 from ..._job import reloading
 from ..._job.calls import Call
 from ..._job.copies import member
@@ -77,17 +77,25 @@ class Writer:
         self, module: torch.nn.Module, folder: Path, given: dict[str, Path]
     ) -> tuple[list[str], torch.nn.Module] | None:
         """Leaves the folder as it is if the original's files say something else, as after a change of the prompts."""
-        with tempfile.TemporaryDirectory(dir=folder.parent) as scratch, contextlib.suppress(Exception):
+        with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
             shutil.copytree(folder, trial := Path(scratch, folder.name), copy_function=_linked)
-            layout.inherit_others(given, trial, getattr(module, "max_seq_length", None), self.is_trimmed)
-            lines, names = self._loaded(module, trial)
-            reader = names.get("tokenizer") or names.get("processor")
-            is_same = self.library.settings(names["model"]) == self.library.settings(module)
-            if is_same and (reader is None or settings_of(reader) == settings_of(self.processor)):
-                folder.rename(Path(scratch, ".written"))
-                trial.rename(folder)
-                return lines, names["model"]
-        return None
+            try:
+                layout.inherit_others(given, trial, getattr(module, "max_seq_length", None), self.is_trimmed)
+                lines, names = self._loaded(module, trial)
+                reader = names.get("tokenizer") or names.get("processor")
+                if self.library.settings(names["model"]) != self.library.settings(module):
+                    raise ValueError("the model has other settings")
+                if reader is not None and settings_of(reader) != settings_of(self.processor):
+                    return None  # the user has changed it, or has passed another one
+            except Exception as error:  # noqa: BLE001 - a library may raise anything
+                warn(
+                    f"The original's small files do not describe this model ({error!s:.120}). So {self.library.name} "
+                    "has written them in its own layout, which an older server may misread."
+                )
+                return None
+            folder.rename(Path(scratch, ".written"))
+            trial.rename(folder)
+        return lines, names["model"]
 
     def _loaded(self, module: torch.nn.Module, folder: Path) -> tuple[list[str], dict[str, Any]]:
         names = run(lines := self.library.lines(module, folder, f'"{PLACE}"'), folder)

@@ -7,11 +7,11 @@ import dataclasses
 import torch
 
 from ..._client.launcher import ConfigurationError
-from ..._job.copies import member, unwrapped
+from ..._job.copies import copy_of, member, unwrapped
 from .. import libraries, runtimes
 from ..request import Request
 from ..user_types import Model
-from . import configs
+from . import configs, decoders
 
 
 def described(model: Model, is_trimmed: bool) -> runtimes.Folder:
@@ -49,6 +49,12 @@ def fitted(request: Request) -> Request:
     if not request.runtimes:
         return request
     folder = described(unwrapped(request.model), request.trims_vocabulary)
+    if (
+        folder.task == runtimes.WRITES
+        and request.needs_onnx
+        and not decoders.cached_shapes(copy_of(unwrapped(request.model)))
+    ):
+        folder = dataclasses.replace(folder, onnx=())
     runtimes.require(request.runtimes, folder)
     # transformers itself loads any layers, but only equal ones without trust_remote_code.
     strict = [own for own in request.runtimes if folder.task in own.builds or own.name == "transformers"]

@@ -117,9 +117,9 @@ class Transformers(Library):
 
         require_known_code(source)
         config = transformers.AutoConfig.from_pretrained(source.base.name, **source.base.arguments)
-        auto = adapters.auto_class(source, config) or _auto_class(
-            source.config, unequal_layers.auto_classes_of(type(config))
-        )
+        of_adapter, trained_in = adapters.described(source, config)
+        named = source.config | ({"architectures": [trained_in]} if trained_in else {})
+        auto = of_adapter or _auto_class(named, unequal_layers.auto_classes_of(type(config)))
         if (
             getattr(config, "is_encoder_decoder", False)
             or hasattr(config, "vision_config")

@@ -6,7 +6,9 @@ apply them. `auto_map` names these subclasses. They have the names of their pare
 
 from __future__ import annotations
 
+import contextlib
 import functools
+import inspect
 import os
 import sys
 import types
@@ -15,10 +17,12 @@ from typing import Any
 
 import torch
 
+from ..._job.copies import copy_of
 from ..user_types import Model
-from . import differences, resizing
+from . import configs, differences, probing, resizing
 
 _MODULE = "modeling_smaller"
+_OF_HEADS = "num_attention_heads", "num_heads", "n_heads", "all_head_size"
 _CODE = '''
 
 def resize_all(model):
@@ -40,8 +44,10 @@ def require_known(base, sizes, numbers):
     """Another version of transformers may rename layers, or take their sizes from other attributes."""
     built = {kind_of(name) for name, _ in base.named_parameters(remove_duplicate=False)}
     former = {numbers[path] for path in sizes["base"] if path in numbers}
-    stale = (path for path, size in numbers_in(base).items() if size in former)
+    stale = (path for path, size in numbers_in(base).items() if size in former and not path.startswith("pooler."))
     unknown = [path for path in stale if kind_of(path) not in sizes["numbers"]]
+    if sizes["has_own_kinds"] and not hasattr(type(base.config)(), "layer_types"):
+        unknown.append("layer_types")
     reject(sizes, [name for name in sizes["tensors"] if name not in built] + unknown)
 
 
@@ -51,6 +57,12 @@ def loaded(load, *args, output_loading_info=False, **kwargs):
     sizes, start = model.config.layer_sizes, f"{model.base_model_prefix}."
     names = [*report["missing_keys"], *(key if isinstance(key, str) else key[0] for key in report["mismatched_keys"])]
     reject(sizes, [name for name in names if kind_of(name.removeprefix(start)) in sizes["tensors"]])
+    is_other = transformers.__version__ != sizes["version"]
+    # Weights that have trained since then compute something else in any version.
+    if is_other and sizes["probe"] and digest_of(model.base_model) == sizes["digest"]:
+        found, expected = torch.tensor(probed(model.base_model)), torch.tensor(sizes["probe"])
+        is_same = found.shape == expected.shape and (found - expected).norm() <= 0.1 * expected.norm()
+        reject(sizes, [] if is_same else ["the layers"])
     return (model, report) if output_loading_info else model
 
 
@@ -105,15 +117,35 @@ def sizes_of(model: Model) -> dict[str, Any]:
         built = kind(model.config)
     sizes: dict[str, Any] = {"class": kind.__name__, "width": [_width(built), _width(model)], "base": {}, "head": {}}
     start = "" if model.base_model is model else f"{model.base_model_prefix}."
-    for path, size in differences.between(built, model).items():
+    for path, size in (_heads(built, model) | differences.between(built, model)).items():
         sizes["base" if path.startswith(start) else "head"][path.removeprefix(start)] = size
     return sizes
+
+
+def _heads(built: torch.nn.Module, model: torch.nn.Module) -> dict[str, int]:
+    """Returns the sizes that follow the heads. Another version may read those that this one does not."""
+    found, usual = {}, dict(built.named_modules())
+    for path, layer in model.named_modules():
+        before, after = (next(own.children(), None) for own in (usual.get(path, layer), layer))
+        if (
+            isinstance(before, torch.nn.Linear)
+            and isinstance(after, torch.nn.Linear)
+            and len(after.weight) < len(before.weight)
+        ):
+            sizes = {name: own for name, own in vars(usual[path]).items() if name in _OF_HEADS and type(own) is int}
+            found |= {f"{path}.{name}": own * len(after.weight) // len(before.weight) for name, own in sizes.items()}
+    return found
 
 
 def _names(base: Model) -> dict[str, Any]:
     """Returns what the folder's code expects of any version. Some heads have no pooler."""
     tensors = (name for name, _ in base.named_parameters() if not name.startswith("pooler."))
+    probe: list[float] = []
+    with contextlib.suppress(Exception):  # a model may need further inputs
+        probe = probing.probed(copy_of(base))
     return {
+        "probe": probe,
+        "digest": probing.digest_of(base),
         "version": sys.modules["transformers"].__version__,
         "tensors": sorted({*map(resizing.kind_of, tensors)}),
         "numbers": sorted({*map(resizing.kind_of, resizing.numbers_in(base))}),
@@ -145,12 +177,13 @@ def _classes(model: Model) -> dict[str, str]:
 def _code(model: torch.nn.Module) -> str:
     names = dict.fromkeys([_library_class(model).__name__, *_classes(model).values()])
     start = differences.code().replace("import torch\n", "import torch\nimport transformers\n")
-    return start + _CODE + "".join(map(_CLASS.format, names))
+    return start + "\n\n" + inspect.getsource(probing) + _CODE + "".join(map(_CLASS.format, names))
 
 
 def _save(model: Model, save_directory: str | os.PathLike[str], *args: Any, **kwargs: Any) -> object:
     sizes = sizes_of(model)
-    if sizes["base"] or sizes["head"]:
+    sizes["has_own_kinds"] = configs.has_own_kinds(model.config)
+    if sizes["base"] or sizes["head"] or sizes["has_own_kinds"]:
         model.config.layer_sizes = sizes | _names(model.base_model)
         if "factorized" in sizes["base"].values():  # a new head for words cannot share such a table
             model.config.tie_word_embeddings = False
@@ -158,6 +191,10 @@ def _save(model: Model, save_directory: str | os.PathLike[str], *args: Any, **kw
         os.makedirs(save_directory, exist_ok=True)
         Path(save_directory, f"{_MODULE}.py").write_text(_code(model), encoding="utf-8")
     return type(model).save_pretrained(model, save_directory, *args, **kwargs)
+
+
+def are_in(folder: Path) -> bool:
+    return Path(folder, f"{_MODULE}.py").exists()
 
 
 def load(model: Model, folder: str) -> Model:

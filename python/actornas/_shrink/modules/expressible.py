@@ -368,6 +368,9 @@ class _Experiments:
                     layers[layer] = is_removable(own)
                 if layers.get(layer, True):
                     break
+        if self.blueprint["by_config"]:
+            moving = functools.partial(configs.moves_kinds, self._subject.model)
+            removals = {name: way for name, way in removals.items() if not any(map(moving, way))}
         both = narrow, elastic.groups
         # Without its last layer, a model often fails.
         *_, first = names = list(removals)[::-1] or [""]

@@ -18,10 +18,11 @@ from ..._supernet.torch_tensors import to_device
 from ..libraries import configs, library, transformers
 from ..trace import amounts
 from ..trace.original import Original
+from ..user_types import IDS, MASK
 from . import pieces, tables, weighing
 from .pieces import Pieces
 from .ranking import Ranking
-from .resplitting import IDS, MASK, Resplit
+from .resplitting import Resplit
 from .trimming import Trimming
 
 # The data is read up to so many tokens, or for a mere estimate up to the second number.
@@ -62,7 +63,7 @@ def trimmed(original: Original, stored: Mapping[str, Any]) -> tuple[Original, st
         tokenizer=tokenizer,
         resplit=resplit(own, kept, True),
         teaching=resplit(Pieces(tokenizer), taught, False),
-        chances=ranking.chances[kept].float(),
+        chances=ranking.chances[kept[: len(tables.tensors_of(smaller)[0])]].float(),
         narrows_table=narrows_table,
     )
     collate = functools.partial(trimming.resplit.collate, request.collate)
@@ -118,6 +119,10 @@ def _obstacle(original: Original) -> str | None:
         return f"it needs a list of rows, and a collate that returns a dict with {IDS}"
     if "labels" in batch or "position_ids" in batch:
         return "a batch has labels or position_ids, which would not fit the new tokens. Leave them out"
+    if len(_tokenizer(original)) > len(table := tables.tensors_of(original.given)[0]):
+        added = getattr(_tokenizer(original), "added_tokens_decoder", {})
+        if not {*range(len(table), len(_tokenizer(original)))} <= added.keys():
+            return f"the tokenizer has more tokens than the {len(table):,} of the model"
     return pieces.obstacle(_tokenizer(original))
 
 
@@ -160,7 +165,7 @@ def _batches(original: Original, size: int) -> Iterator[Batch]:
 @torch.no_grad()
 def _require_same(original: Original, made: Original, kept: list[int]) -> None:
     """A model may know tokens by their numbers in further places."""
-    batch, rows = made.rows(2), torch.tensor(kept)
+    batch, rows = made.rows(2), torch.tensor(kept[: len(tables.tensors_of(made.given)[0])])
     former = {**batch, IDS: rows.to(batch[IDS])[batch[IDS]]}
     found, expected = (
         [tensor for _, tensor, _ in made.goal.comparison.pairs(result, result, masks)]

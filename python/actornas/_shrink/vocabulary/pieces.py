@@ -51,6 +51,7 @@ class Pieces:
         self.texts: list[str] = [texts.get(number, "") for number in range(max(texts) + 1)]
         unknown: set[Any] = {model.get("unk_id"), self._numbers.get(model.get("unk_token"))} - {None}
         self.fixed: set[int] = {*added, *unknown, *(n for n, text in texts.items() if _BYTE.fullmatch(text))}
+        self.padding, self.pads_left = tokenizer.pad_token_id, tokenizer.padding_side == "left"
         self._ranks = {(left, right): rank for rank, (left, right) in enumerate(model.get("merges", ()))}
 
     @functools.cached_property

@@ -34,7 +34,9 @@ class Ranking:
     @staticmethod
     def of(pieces: Pieces, required: list[int], counts: torch.Tensor, table: torch.Tensor) -> Ranking:
         letters = {letter for number in counts.nonzero()[:, 0].tolist() for letter in pieces.texts[number]}
-        possible = torch.tensor([n for n, text in enumerate(pieces.texts) if text and letters.issuperset(text)])
+        possible = torch.tensor(
+            [n for n, text in enumerate(pieces.texts[: len(table)]) if text and letters.issuperset(text)]
+        )
         chances = torch.zeros(len(counts), dtype=torch.float64)
         chances[possible] = _chances(_features(pieces, possible, table), counts[possible] > 0)
         best = (counts + chances).argsort(descending=True, stable=True)[: len(possible)]

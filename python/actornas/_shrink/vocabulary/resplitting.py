@@ -11,10 +11,8 @@ import torch
 
 from ..._supernet.split import Batch
 from ..distil.distance import Comparison, floats_in
-from ..user_types import Result, Row
+from ..user_types import IDS, MASK, Result, Row
 from .pieces import WORDPIECE, Pieces
-
-IDS, MASK = "input_ids", "attention_mask"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -48,6 +46,8 @@ class Resplit:
         self._kind, self._reads_bytes = pieces.kind, pieces.reads_bytes
         self._new = [*range(len(kept))] if renumbers else list(kept)
         self._numbers = torch.full([len(pieces.texts)], -1).index_put_([torch.tensor(kept)], torch.tensor(self._new))
+        self._padding = 0 if pieces.padding is None else max(0, int(self._numbers[pieces.padding]))
+        self._pads_left = pieces.pads_left
 
     def collate(self, collate: Callable[[list[Row]], Batch], rows: list[Row]) -> Batch:
         """Rows without a mask keep their length, because their padding would count."""
@@ -62,9 +62,8 @@ class Resplit:
         masks = batch[MASK].cpu() != 0 if MASK in batch else torch.ones_like(ids, dtype=torch.bool)
         most = longest or max(self._longest, ids.shape[1])
         rows = [self.row(row[real].tolist(), most) for row, real in zip(ids, masks)]
-        width, pads_left = max(len(row[0]) for row in rows), not masks[:, 0].all()
-        padding = int(numbers[~masks][0]) if not masks.all() else 0
-        new, sources = torch.full((len(ids), width), max(0, padding)), torch.zeros(len(ids), width, dtype=torch.int64)
+        width, pads_left = max(len(row[0]) for row in rows), self._pads_left and MASK in batch
+        new, sources = torch.full((len(ids), width), self._padding), torch.zeros(len(ids), width, dtype=torch.int64)
         mask, firsts, lasts = torch.zeros_like(new), torch.zeros_like(firsts), torch.zeros_like(firsts)
         for at, ((tokens, *places), real) in enumerate(zip(rows, masks)):
             start = (width - len(tokens)) * pads_left

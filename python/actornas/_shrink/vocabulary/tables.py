@@ -36,7 +36,8 @@ def trimmed(
     model: Model, kept: Sequence[int], pieces: Pieces | None = None, tokenizer: Any = None
 ) -> tuple[Model, Any]:
     """Returns a copy that shares all other weights, and its tokenizer, if that is given or a part of the model."""
-    tensors, rows = tensors_of(model), torch.tensor(kept)
+    tensors = tensors_of(model)
+    rows = torch.tensor([number for number in kept if number < len(tensors[0])])  # an added token may have no row
     chosen, numbers = {*map(identity_of, tensors)}, {number: place for place, number in enumerate(kept)}
     if (tokenizer := getattr(model, "tokenizer", None) or tokenizer) is not None:
         tokenizer = (pieces or Pieces(tokenizer)).tokenizer(tokenizer, kept)
@@ -48,7 +49,7 @@ def trimmed(
             ("vocab_size", "num_embeddings") if holder is not inner(made).get_output_embeddings() else ["out_features"]
         )
         for name in (name for name in names if vars(holder).get(name) == len(tensors[0])):
-            setattr(holder, name, len(kept))
+            setattr(holder, name, len(rows))
     table = inner(made).get_input_embeddings()
     table.padding_idx = numbers.get(table.padding_idx)
     return made, tokenizer

@@ -48,10 +48,11 @@ class Trimming:
         """Where the original predicts a token, a trimmed model should predict the first part of that."""
         found = floats_in(result)
         for name in (output.name or "" for output in comparison.outputs if output.has_words and output.has_tokens):
-            if (logits := found[name]).dim() == 3 and logits.shape[2] >= len(self._first_parts):
-                chances = logits.float().softmax(2)[..., : len(self._first_parts)]
+            if (logits := found[name]).dim() == 3 and logits.shape[2] >= len(self.chances):
+                parts = self._first_parts[: logits.shape[2]].to(logits.device)
+                chances = logits.float().softmax(2)[..., : len(parts)]
                 sums = chances.new_zeros(*chances.shape[:2], len(self.chances))
-                found[name] = sums.index_add_(2, self._first_parts.to(sums.device), chances).clamp_(min=1e-30).log_()
+                found[name] = sums.index_add_(2, parts, chances).clamp_(min=1e-30).log_()
         return found
 
     @functools.cached_property

@@ -16,17 +16,17 @@ import torch
 
 from ..._supernet.split import Batch
 from ..trace.original import Original
-from ..user_types import Result
+from ..user_types import IDS, MASK, Result
 from . import tables
 from .ranking import Ranking
-from .resplitting import IDS, Resplit
+from .resplitting import Resplit
 
 ENOUGH = 0.002
 """No vocabulary needs more tokens than it takes to split only this share of those of a text."""
 _SIZES, _WIDTHS = 24, 16
 _PROBED_CHANNELS = 0.25
 # The repair and the distillation leave about these shares of what a probe shows for the layers and for the table.
-_LEFT_OF_LAYERS, _LEFT_OF_TABLE = 0.15, 0.5
+_LEFT_OF_LAYERS, _LEFT_OF_TABLE = 0.25, 0.5
 
 
 @dataclasses.dataclass(frozen=True)
@@ -66,8 +66,8 @@ def divided(
         return float(per_split * ranking.split_shares[size]) + widths[own] + per_layer * (1 - left) ** 2 / left
 
     sizes = {round(ranking.least + (most - ranking.least) * (step / _SIZES) ** 2) for step in range(_SIZES + 1)}
-    size, own = min(((size, own) for size in sorted(sizes) for own in widths), key=lambda pair: harm(*pair))
-    return Division(size, own < width)
+    best = min(sorted(sizes), key=lambda size: min(harm(size, own) for own in widths))
+    return Division(best, narrows_table=len(widths) > 1)
 
 
 class _Probes:
@@ -93,7 +93,7 @@ class _Probes:
 
         def run(batch: Batch) -> Result:
             divided, ids = splitting(batch), batch[IDS]
-            is_real = batch.get("attention_mask", torch.ones_like(ids)) != 0
+            is_real = batch.get(MASK, torch.ones_like(ids)) != 0
             is_changed = divided.batch[IDS].gather(1, divided.firsts.to(ids.device)) != ids
             shares.append(float(is_changed[is_real].float().mean()))
             return divided.aligned(self._run(divided.batch), self._comparison)
@@ -102,8 +102,9 @@ class _Probes:
 
     def of_table(self, table: torch.Tensor, ranking: Ranking) -> dict[int, float]:
         """Returns the distance for some widths. It grows with the variance that they lose."""
-        words = table[ranking.order].float()
-        weights = ranking.chances[ranking.order].to(words)
+        rows = ranking.order[ranking.order < len(table)]
+        words = table[rows].float()
+        weights = ranking.chances[rows].to(words)
         variances, directions = torch.linalg.eigh(((words.T * weights) @ words).double())
         lost, width = [0.0, *variances.cumsum(0).tolist()], len(variances)
         half = directions[:, width // 2 :].to(words)
