@@ -26,6 +26,7 @@ from actornas._shrink.split import pictures
 from actornas._shrink.trace.network import Network
 from PIL import Image
 from sentence_transformers import SentenceTransformer
+from sentence_transformers.base.modules import Dense
 from shrink_case import prepare
 from torch import nn
 
@@ -166,6 +167,11 @@ class LoadingTest(FolderCase):
         safetensors.torch.save_file(renamed, "small/model.safetensors", {"format": "pt"})
         self.assertIn("output.LayerNorm", refusal())
 
+    def test_the_trial_folder_of_timm_loads(self):
+        prepared = prepare(tiny.resnet()[0], None, torch.randn(16, 3, 32, 32), formats=1)
+
+        self.assertEqual((prepared.obstacle, prepared.fault_in_use), (None, None))
+
     def test_an_embedder_whose_class_runs_no_code_gets_equal_layers(self):
         config = transformers.T5Config(
             vocab_size=len(tiny.WORDS), d_model=32, d_kv=8, num_heads=4, d_ff=64, num_layers=2
@@ -213,7 +219,9 @@ class LoadingTest(FolderCase):
             return str(raised.exception)
 
         self.assertIn("llama.cpp, vllm", refusal(llama(), runtime="ollama"))
-        self.assertIn("kind of model", refusal(llama(), runtime="fastembed"))
+        self.assertIn("only models of transformers for feature-extraction", refusal(llama(), runtime="fastembed"))
+        projecting = embedder(tiny.bert(), "given").append(Dense(32, 32))
+        self.assertIn("follows the pooling", refusal(projecting, runtime="transformers.js"))
         self.assertIn("published vocabularies", refusal(llama(), runtime="llama.cpp", trim_vocabulary=True))
         self.assertIn("needs equal layers", refusal(llama(), runtime="vllm", equal_layers=False))
         self.assertFalse(serving.keeps_heads(llama(head_dim=4), llama()))

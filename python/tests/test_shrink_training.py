@@ -233,6 +233,16 @@ class TrainingTest(unittest.TestCase):
         self.assertTrue(60 < (varied != rows).all(1).sum() < 140)
         self.assertLessEqual((varied - rows).abs().max(), 0.5)
 
+    def test_a_varied_picture_is_shifted_or_mirrored_and_keeps_its_pixels(self):
+        torch.manual_seed(0)
+        pictures = torch.zeros(200, 1, 16, 16)
+        pictures[:, :, 8, 3] = 1
+
+        [varied] = Augmentation(0, False)(Call((pictures,), {}), None).args
+
+        torch.testing.assert_close(varied.sum((1, 2, 3)), torch.ones(200))
+        self.assertTrue(20 < varied[..., 8:].sum() < 80)
+
 
 class NoiseTest(unittest.TestCase):
     def test_a_design_replaces_the_usual_one_only_by_a_lead_above_its_paired_error(self):

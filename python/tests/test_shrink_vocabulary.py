@@ -172,6 +172,7 @@ class ModelTest(unittest.TestCase):
             (loaded.generation_config.eos_token_id, loaded.config.vocab_size), (own.sep_token_id, len(own) - 1)
         )
         self.assertLess(len(own), 0.7 * len(whole))
+        self.assertGreater(small.numbers["agreement"], 0.3)
         losses, count = 0.0, 0
         for text in LATER:
             first, *others = whole.tokenize(text)

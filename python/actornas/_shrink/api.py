@@ -141,6 +141,7 @@ def shrink(
         )
     _check_runtime(latency_runtime)
     wanted = runtimes.named(runtime)
+    check_trimming(trim_vocabulary, measure, wanted)
     packages.require("ONNX", *packages.ONNX * any(own.reads_onnx for own in wanted))
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -216,6 +217,13 @@ def shrink(
         error.closest = models
         raise error
     return models
+
+
+def check_trimming(trims: bool, measure: str, wanted: Sequence[runtimes.Runtime]) -> None:
+    if trims and measure == "latency":
+        raise ConfigurationError("trim_vocabulary=True needs a bound on parameters or FLOPs, or a quality.")
+    if trims and (strict := [runtime.title for runtime in wanted if not runtime.knows_any_tokenizer]):
+        raise ConfigurationError(f"{strict[0]} knows only the published vocabularies. Leave out trim_vocabulary=True.")
 
 
 def check_loss(max_loss: object, labelled: object) -> None:

@@ -138,6 +138,8 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
     with own_generators(), reusing_memory():
         models = steps.shrink(request)
     faults = [] if options["force"] else [model.fault for model in models if model.fault]
+    for fault in (model.fault for model in models if model.fault and not faults):
+        warn(fault)
     _print(options, models, _save(options, models, folders, published), warned)
     if faults:
         again = shlex.join(["--run-id", models.folder.name, "--force", *["--overwrite"] * (len(faults) < len(models))])
@@ -206,7 +208,8 @@ def _checked(options: Mapping[str, Any]) -> tuple[str, list[float], dict[str, fl
         shares = {name: options[name] or None for name in ("flops", "parameters", "latency")}
         api.check_loss(options["max_loss"], options["test"])
         measure, bounds = api.bounds_of(shares, bool(least or options["max_loss"]))
-        return measure, bounds, least, arguments.seconds(options["time"]), runtimes.named(options["for"])
+        api.check_trimming(options["trim_vocabulary"], measure, wanted := runtimes.named(options["for"]))
+        return measure, bounds, least, arguments.seconds(options["time"]), wanted
     except ConfigurationError as error:
         raise _UsageError(str(error).replace("seconds above 0, or a text", "a time")) from error
 

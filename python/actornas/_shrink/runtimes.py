@@ -30,6 +30,7 @@ class Folder:
     Attributes:
         task: by the hub's name, or None for any other than those of HEADS and EMBEDS_PICTURES.
         pooling: that of a SentenceTransformer, if only a normalization may follow it.
+        projects: whether a layer with weights follows its pooling.
         ranks: whether it gives one score, as a reranker does.
         has_equal_layers: whether its config describes it.
         keeps_heads: whether a head's size follows from the stream and the number of heads, as in the original.
@@ -40,6 +41,7 @@ class Folder:
     task: str | None
     pooling: str | None = None
     normalizes: bool = False
+    projects: bool = False
     ranks: bool = False
     is_trimmed: bool = False
     has_equal_layers: bool = True
@@ -84,9 +86,11 @@ class Runtime:
     def obstacle(self, folder: Folder) -> str | None:
         """Says why it cannot load a folder, if it cannot."""
         if self.tasks is not None and (folder.task not in self.tasks or folder.library in (None, "timm")):
-            return "it does not serve this kind of model"
+            return f"it serves only models of transformers for {', '.join(self.tasks)}"
         if self.pools and folder.task == EMBEDS and folder.pooling not in self.pools:
             return f"it needs a SentenceTransformer that ends with a pooling by {' or '.join(self.pools)}"
+        if folder.projects and self.reads_onnx and self.tasks is not None:
+            return "it would leave out the layer that follows the pooling"
         if folder.is_trimmed and not self.knows_any_tokenizer:
             return "its converter knows only the published vocabularies"
         if folder.task in self.builds and not (folder.has_equal_layers and folder.keeps_heads):
@@ -211,9 +215,9 @@ def named(given: object) -> tuple[Runtime, ...]:
     names = [
         str(name).lower() for name in (given if isinstance(given, (list, tuple)) else [given] * (given is not None))
     ]
-    if {*names} - {runtime.name for runtime in ALL}:
+    if unknown := sorted({*names} - {runtime.name for runtime in ALL}):
         raise ConfigurationError(
-            f"runtime is {given!r:.80}. It must be one or several of {', '.join(runtime.name for runtime in ALL)}."
+            f"runtime is {unknown[0]!r:.80}. It must be one or several of {', '.join(runtime.name for runtime in ALL)}."
         )
     return tuple(runtime for runtime in ALL if runtime.name in names)
 

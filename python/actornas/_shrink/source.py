@@ -93,6 +93,10 @@ class Source:
         if self.base is not self:
             return self.base.config
         if (config := self.json("config.json")) is None:
+            if self.revision:
+                raise ConfigurationError(
+                    f"{self.name} has no config.json in the revision {self.revision}. Name a branch, a tag or a commit."
+                )
             raise ConfigurationError(
                 f"{self.name} has no config.json. It must be a model of transformers, sentence-transformers or "
                 "timm in the format of PyTorch, or an adapter for one."

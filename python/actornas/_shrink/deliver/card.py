@@ -102,8 +102,7 @@ def card(record: dict[str, Any], lines: list[str], folder: runtimes.Folder, inhe
     revision += f" It was an adapter for {_code(original['base'])}." if original["base"] else ""
     parts = [
         f"# A smaller {_code(original['name'])}",
-        "actor-nas has removed channels or layers of the original, and distilled the original into the rest."
-        + revision,
+        "actor-nas has removed parts of the original, and fitted the rest to the original's outputs." + revision,
         _block("text", [record["command"]]),
         *["It has fewer tokens, so use only its own tokenizer. It suits only the languages of its data."]
         * folder.is_trimmed,

@@ -92,7 +92,8 @@ def warn_of_graph(prepared: Prepared, reason: str) -> None:
 def measured_rows(prepared: Prepared, found: Findings, are_fresh: bool, size: int) -> str:
     """Says on which rows the numbers are measured."""
     rows = counted(size, "batch" if prepared.original.has_batches else "row")
-    lengths = f" of {min(found.lengths):,} to {counted(max(found.lengths), 'token')}" if found.lengths else ""
+    least = f"{min(found.lengths):,} to " if len({*found.lengths}) > 1 else ""
+    lengths = f" of {least}{counted(max(found.lengths), 'token')}" if found.lengths else ""
     role = "have neither trained nor chosen the model" if are_fresh else "have also chosen the model"
     return f"The numbers are those of {rows}{lengths}, which {role}."
 

@@ -11,6 +11,7 @@ from ..trace.padding import Masks
 from ..trace.tracing import Program
 
 _REPLACED_TOKENS = 0.15
+_MOST_COLOURS, _SHIFT = 4, 0.125
 _SAME_VALUES = ("reshape", "view", "to", "_to_copy", "t", "transpose")
 
 
@@ -21,7 +22,7 @@ class Augmentation:
     Attributes:
         place: that of the input among the tensors of a call.
         has_tokens: whether random tokens replace some of its own. Otherwise it has floats, and each row is mixed
-            with another one (Zhang et al., 2018).
+            with another one (Zhang et al., 2018). A picture is also shifted, and perhaps mirrored.
     """
 
     place: int
@@ -45,7 +46,7 @@ class Augmentation:
 
     def __call__(self, call: Call, masks: Masks) -> Call:
         given = call.tensors()[self.place]
-        changed = self._with_other_tokens(given, masks) if self.has_tokens else _mixed(given)
+        changed = self._with_other_tokens(given, masks) if self.has_tokens else _mixed(_moved(given))
         varied = torch.where(_for_each_row(given) < 0.5, changed, given)
         return call.each(lambda tensor: varied if tensor is given else tensor)
 
@@ -58,6 +59,14 @@ class Augmentation:
         # No number above the batch's own is sure to be valid. Tokenizers give their frequent tokens low ones.
         others = (tokens.max() * torch.rand(tokens.shape, device=tokens.device).square()).to(tokens.dtype)
         return torch.where(is_inner & is_chosen, others, tokens)
+
+
+def _moved(rows: torch.Tensor) -> torch.Tensor:
+    """Leaves all but pictures as they are."""
+    if rows.dim() != 4 or rows.shape[1] > _MOST_COLOURS:
+        return rows
+    shifts = [round(_SHIFT * side * (2 * float(torch.rand(())) - 1)) for side in rows.shape[2:]]
+    return torch.where(_for_each_row(rows) < 0.5, rows.flip(3), rows).roll(shifts, (2, 3))
 
 
 def _mixed(rows: torch.Tensor) -> torch.Tensor:

@@ -16,6 +16,7 @@ _Json = dict[str, Any]
 
 OF_BROWSERS = "transformers.js_config"
 """The key of config.json that describes the ONNX files."""
+_TOKENIZER = "tokenizer_config.json"
 _PATHS = "_name_or_path", "name_or_path", "special_tokens_map_file", "tokenizer_file", "vocab_file", "merges_file"
 _OF_THE_WRITER = "transformers_version", "_from_model_config", "use_cache", "gradient_checkpointing", *_PATHS
 # The sizes of a module of sentence-transformers, with the names that older files have for them.
@@ -82,7 +83,7 @@ def clean(folder: Path, is_trimmed: bool) -> None:
     """Removes what a tokenizer remembers: its paths, and the limits of its last call."""
     if (file := folder / "tokenizer.json").exists():
         write(file, read(file) | {"truncation": None, "padding": None}, is_large=True)
-    edit(folder / "tokenizer_config.json", _without_paths)
+    edit(folder / _TOKENIZER, _without_paths)
     for name in matching(_names(folder), VOCABULARY[1:]) if is_trimmed else ():
         (folder / name).unlink()
 
@@ -94,6 +95,8 @@ def inherit_others(given: Mapping[str, Path], folder: Path, length: int | None, 
         length: the most tokens that a SentenceTransformer reads.
     """
     written = {name: read(folder / name) for name in matching(_names(folder), MODULES[-1:])}
+    complete = read(folder / _TOKENIZER) if (folder / _TOKENIZER).exists() else {}
+    special = {key: own for key, own in complete.items() if key.endswith("_token") and isinstance(own, str)}
     for patterns in TOKENIZER, PROCESSOR, MODULES:
         theirs, ours = matching(given, patterns), matching(_names(folder), patterns)
         if not (theirs and ours):
@@ -109,9 +112,11 @@ def inherit_others(given: Mapping[str, Path], folder: Path, length: int | None, 
     edit(
         folder / "sentence_bert_config.json", lambda own: own | {key: length for key in own if key == "max_seq_length"}
     )
-    edit(folder / "tokenizer_config.json", _without_paths)
+    edit(folder / _TOKENIZER, _without_paths)
+    if "tokenizer.json" not in given:  # its readers do not know the defaults of the tokenizer's class
+        edit(folder / _TOKENIZER, lambda own: special | own)
     if is_trimmed:
-        edit(folder / "tokenizer_config.json", lambda own: renumbered(own, read(folder / "tokenizer.json")))
+        edit(folder / _TOKENIZER, lambda own: renumbered(own, read(folder / "tokenizer.json")))
 
 
 def renumbered(config: _Json, tokenizer: Mapping[str, Any]) -> _Json:

@@ -30,6 +30,7 @@ def described(model: Model, is_trimmed: bool) -> runtimes.Folder:
         task=task,
         pooling=pooling,
         normalizes="Normalize" in kinds,
+        projects=any(True for part in parts for _ in part.parameters()),
         ranks=task == runtimes.CLASSIFIES and config.num_labels == 1 and config.problem_type != "regression",
         width=getattr(config, "hidden_size", 0),
     )

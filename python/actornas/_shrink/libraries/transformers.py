@@ -138,8 +138,8 @@ class Transformers(Library):
             reader: Any = transformers.AutoImageProcessor
             holder = source.having("preprocessor_config.json")
             read = _reader(processor := reader.from_pretrained(holder.name, **holder.arguments), model)
-            sample = read([Image.new("RGB", (224, 224))])
-            checkpoint.require_used_weights(source, model, missing, lambda own: own(**sample)[0])
+            blank = [Image.new("RGB", (224, 224))]
+            checkpoint.require_used_weights(source, model, missing, lambda own: own(**read(blank))[0])
             arguments = {"collate": read, "batch_size": 8}
             return Published(model, (PICTURES,), arguments | compared, processor)
         if model.main_input_name != "input_ids":

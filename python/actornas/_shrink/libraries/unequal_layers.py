@@ -124,7 +124,7 @@ def sizes_of(model: Model) -> dict[str, Any]:
 
 def _heads(built: torch.nn.Module, model: torch.nn.Module) -> dict[str, int]:
     """Returns the sizes that follow the heads. Another version may read those that this one does not."""
-    found, usual = {}, dict(built.named_modules())
+    found, usual = dict[str, int](), dict(built.named_modules())
     for path, layer in model.named_modules():
         before, after = (next(own.children(), None) for own in (usual.get(path, layer), layer))
         if (
@@ -132,7 +132,8 @@ def _heads(built: torch.nn.Module, model: torch.nn.Module) -> dict[str, int]:
             and isinstance(after, torch.nn.Linear)
             and len(after.weight) < len(before.weight)
         ):
-            sizes = {name: own for name, own in vars(usual[path]).items() if name in _OF_HEADS and type(own) is int}
+            names = _OF_HEADS + ("dim",) * hasattr(layer, "n_heads")  # DistilBERT divides that by its heads
+            sizes = {name: own for name, own in vars(usual[path]).items() if name in names and type(own) is int}
             found |= {f"{path}.{name}": own * len(after.weight) // len(before.weight) for name, own in sizes.items()}
     return found
 

@@ -142,6 +142,7 @@ class ModuleSpace:
             return None
         shape = space.narrowest(space.elastic.blocks[-1:])
         tensors = Network.sharing(space.elastic.program).part(space.elastic.variant(shape)).tensors
+        tensors = {name: tensor.clone() for name, tensor in tensors.items()}  # safetensors saves no part of a tensor
         module = rebuild(original.pristine, tensors, blueprints.recipe(blueprint, shape))
         writer = folders.Writer(library, request.reader, self._call, original.as_traced, bool(request.trimming))
         return writer.fault(module)

@@ -95,8 +95,8 @@ def unread_outputs(original: Original) -> dict[int, str]:
 
     def numbers(spoiled: str | None) -> list[torch.Tensor]:
         def spoil(_: object, args: object, result: Any) -> Any:
-            tensor: object = dict(padding.named(result)).get(spoiled or "?")
-            return pytree.tree_map_only(torch.Tensor, lambda own: own * torch.nan if own is tensor else own, result)
+            chosen = {id(tensor) for name, tensor in padding.named(result) if name == spoiled}
+            return pytree.tree_map_only(torch.Tensor, lambda own: own * torch.nan if id(own) in chosen else own, result)
 
         with model.register_forward_hook(spoil):
             result = goal.comparison.read(model, batch) if goal.comparison.read else original.call(batch).repeat(model)

@@ -103,15 +103,13 @@ def _tokenizer(original: Original) -> Any:
 def _obstacle(original: Original) -> str | None:
     request, roots = original.request, configs.roots(original.given)
     if len(roots) != 1 or (model := tables.inner(original.given)).main_input_name != IDS:
-        return "the model is no model of transformers that reads tokens"
+        return "it needs a model of transformers that reads text"
     if getattr(model.config, "is_encoder_decoder", False) and model.can_generate():
         return "the model has an encoder and a decoder"
     if not isinstance(model.get_input_embeddings(), torch.nn.Embedding):
         return "its table of tokens has two factors already. Begin with the original"
     if request.loss or request.evaluate:
         return "loss and evaluate may read the numbers of tokens. For a score, pass a labelled file as test"
-    if request.measure == "latency":
-        return "it needs a bound on parameters or FLOPs, or a quality"
     if _tokenizer(original) is None:
         return "it needs the tokenizer, as in processor=tokenizer"
     batch = original.rows(2)

@@ -121,7 +121,8 @@ class Pieces:
                 (folder / name).unlink()
             layout.write(folder / "tokenizer.json", file := self.file(kept), is_large=True)
             layout.write(config := folder / "tokenizer_config.json", layout.renumbered(layout.read(config), file))
-            return type(original).from_pretrained(folder)
+            sides = {name: getattr(original, name) for name in ("padding_side", "truncation_side")}
+            return type(original).from_pretrained(folder, **sides)
 
 
 def _renumbered(step: Any, numbers: dict[int, int]) -> Any:

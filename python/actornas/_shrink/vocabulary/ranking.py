@@ -13,8 +13,10 @@ from .pieces import Pieces
 _UNITS, _ROWS, _RATE, _DECAY = 64, 1024, 5e-3, 0.1
 # More passes would learn the seen tokens by heart.
 _PASSES, _LEAST_STEPS, _MOST_STEPS = 4, 30, 400
-# The rows of the data share their topics. Later texts have about so many times as many new tokens.
-_OTHER_TOPICS = 2
+# The rows of the data share their topics, so a token that it has so rarely is one that other texts would bring.
+_RARE, _OTHER_TOPICS = 3, 2
+# The classifier takes one of so many rare tokens for unseen. Their chances show how well it finds such tokens.
+_HIDDEN_EVERY = 5
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,12 +26,14 @@ class Ranking:
     Attributes:
         counts: how often the data has each token.
         chances: for each token, how likely it is that data of that size has it.
+        hidden: the rare tokens that the classifier has taken for unseen.
     """
 
     order: torch.Tensor
     least: int
     counts: torch.Tensor
     chances: torch.Tensor
+    hidden: torch.Tensor
 
     @staticmethod
     def of(pieces: Pieces, required: list[int], counts: torch.Tensor, table: torch.Tensor) -> Ranking:
@@ -38,10 +42,13 @@ class Ranking:
             [n for n, text in enumerate(pieces.texts[: len(table)]) if text and letters.issuperset(text)]
         )
         chances = torch.zeros(len(counts), dtype=torch.float64)
-        chances[possible] = _chances(_features(pieces, possible, table), counts[possible] > 0)
+        is_rare = ((counts > 0) & (counts <= _RARE)).index_fill_(0, torch.tensor(required), False)
+        hidden = is_rare.nonzero()[::_HIDDEN_EVERY, 0]
+        is_seen = (counts > 0).index_fill_(0, hidden, False)
+        chances[possible] = _chances(_features(pieces, possible, table), is_seen[possible])
         best = (counts + chances).argsort(descending=True, stable=True)[: len(possible)]
         order = torch.tensor([*pieces.closed([*required, *best.tolist()])])
-        return Ranking(order, len([*pieces.closed(required)]), counts, chances)
+        return Ranking(order, len([*pieces.closed(required)]), counts, chances, hidden)
 
     def kept(self, size: int) -> list[int]:
         return sorted(self.order[:size].tolist())
@@ -50,16 +57,15 @@ class Ranking:
     def split_shares(self) -> torch.Tensor:
         """For each size, the share of the tokens of later texts that it lacks.
 
-        A token that the data has once stands for those that it lacks (Good, 1953), at the place of its chance.
+        The rare tokens of the data stand for those that it lacks (Good, 1953), each at the place of its chance.
         """
         counts, chances = self.counts[self.order], self.chances[self.order]
         unseen = (counts[self.least :] == 0).nonzero()[:, 0] + self.least
         needed = counts.double()
         if len(unseen):
             ranked = chances[unseen].sort(descending=True).values
-            singles = chances[self.least :][counts[self.least :] == 1]
-            places = unseen[torch.searchsorted(-ranked, -singles).clamp(max=len(unseen) - 1)]
-            needed += _OTHER_TOPICS * places.bincount(minlength=len(needed))
+            places = unseen[torch.searchsorted(-ranked, -self.chances[self.hidden]).clamp(max=len(unseen) - 1)]
+            needed.index_add_(0, places, _OTHER_TOPICS * _HIDDEN_EVERY * self.counts[self.hidden].double())
         return torch.cat([needed.flip(0).cumsum(0).flip(0), torch.zeros(1)]) / self.counts.sum()
 
     def enough(self, share: float) -> int:

@@ -50,9 +50,10 @@ class Trimming:
         for name in (output.name or "" for output in comparison.outputs if output.has_words and output.has_tokens):
             if (logits := found[name]).dim() == 3 and logits.shape[2] >= len(self.chances):
                 parts = self._first_parts[: logits.shape[2]].to(logits.device)
-                chances = logits.float().softmax(2)[..., : len(parts)]
-                sums = chances.new_zeros(*chances.shape[:2], len(self.chances))
-                found[name] = sums.index_add_(2, parts, chances).clamp_(min=1e-30).log_()
+                given = logits[..., : len(parts)].float()
+                # With sums, a common beginning would outweigh the token that the original really prefers.
+                least = given.new_full((*given.shape[:2], len(self.chances)), -1e4)
+                found[name] = least.scatter_reduce_(2, parts.expand_as(given), given, "amax")
         return found
 
     @functools.cached_property

@@ -21,12 +21,12 @@ from . import tables
 from .ranking import Ranking
 from .resplitting import Resplit
 
-ENOUGH = 0.002
+ENOUGH = 0.005
 """No vocabulary needs more tokens than it takes to split only this share of those of a text."""
 _SIZES, _WIDTHS = 24, 16
 _PROBED_CHANNELS = 0.25
 # The repair and the distillation leave about these shares of what a probe shows for the layers and for the table.
-_LEFT_OF_LAYERS, _LEFT_OF_TABLE = 0.25, 0.5
+_LEFT_OF_LAYERS, _LEFT_OF_TABLE = 0.25, 0.8
 
 
 @dataclasses.dataclass(frozen=True)
@@ -101,7 +101,7 @@ class _Probes:
         return self._distance(run) / max(statistics.fmean(shares), 1e-3)
 
     def of_table(self, table: torch.Tensor, ranking: Ranking) -> dict[int, float]:
-        """Returns the distance for some widths. It grows with the variance that they lose."""
+        """Returns the distance for some widths. It grows with the square of the variance that they lose."""
         rows = ranking.order[ranking.order < len(table)]
         words = table[rows].float()
         weights = ranking.chances[rows].to(words)
@@ -110,9 +110,9 @@ class _Probes:
         half = directions[:, width // 2 :].to(words)
         embedding = tables.inner(self._model).get_input_embeddings()
         with embedding.register_forward_hook(lambda _, args, result: result @ half @ half.T):
-            slope = self._distance(self._run) / max(lost[width // 2], 1e-30)
+            slope = self._distance(self._run) / max(lost[width // 2], 1e-15) ** 2
         widths = {max(1, width * step // _WIDTHS) for step in range(1, _WIDTHS + 1)}
-        return {own: slope * lost[width - own] for own in sorted(widths, reverse=True)}
+        return {own: slope * lost[width - own] ** 2 for own in sorted(widths, reverse=True)}
 
     def of_layers(self, parameters: int) -> float:
         """Returns the factor by which the distance grows with lost² / left, as shares of the layers' parameters."""
