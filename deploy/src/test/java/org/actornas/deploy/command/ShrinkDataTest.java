@@ -123,7 +123,8 @@ class ShrinkDataTest {
 
   @Test
   void a_file_of_one_huge_line_is_read_in_parts() throws Exception {
-    List<?> texts = read(file("line.txt", "word ".repeat(500_000))).getOrDefault("texts", List.of());
+    List<?> texts =
+        read(file("line.txt", "word ".repeat(500_000))).getOrDefault("texts", List.of());
 
     assertThat(texts.stream().mapToInt(text -> text.toString().split(" ").length).sum())
         .isEqualTo(500_000);

@@ -30,8 +30,7 @@ public enum LogEvent implements Labelled {
           "workers",
           "recipe",
           "strategy_name"),
-      "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
-          + " evaluates the architectures, there is no `corpus`, no `vocabulary` and no `recipe`. Only a strategy of your own has a `strategy_name`."),
+      "A search begins. A program has no `corpus`, no `vocabulary` and no `recipe`. Only a strategy of your own has a `strategy_name`."),
 
   TRIALS_LIMITED(
       Level.INFO,
@@ -68,11 +67,7 @@ public enum LogEvent implements Labelled {
   SEARCH_FINISHED(
       Level.INFO,
       List.of("perplexity", "architecture", "seconds", "reward", "choices", "model"),
-      "All epochs are done, the final candidates are scored and the chosen model is written."
-          + " `perplexity` is the perplexity of the best final candidate on the whole validation split,"
-          + " `architecture` lists that candidate's decisions, and `model` names it. If a program evaluates the"
-          + " architectures, there is no `perplexity`, `reward` is the reward of the best, and"
-          + " `choices` has the names and values of its choices as JSON text. A named objective has a field of its own."),
+      "The chosen model is written. The keys describe the best final candidate on the whole validation split. A program has `reward` in the place of `perplexity`, and its `choices` as JSON text. A named objective has a field of its own."),
   SPACE_EXHAUSTED(
       Level.INFO,
       List.of("architectures", "epoch"),
@@ -107,8 +102,8 @@ public enum LogEvent implements Labelled {
       Level.WARN,
       List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),
       "The chosen model is worse than a model that uses only word frequencies,"
-          + " or no better than guessing words at random. `vocabulary` is the vocabulary size."
-          + " `remedy` lists the settings to change."),
+          + " or no better than guessing words at random."
+          + ""),
   SEARCH_STOPPED(
       Level.WARN,
       List.of("epoch", "phase", "reason"),
@@ -138,12 +133,10 @@ public enum LogEvent implements Labelled {
           "unknown_train",
           "unknown_valid",
           "unknown_test"),
-      "`nas` has read the text. `train`, `valid` and `test` are the numbers of tokens in"
-          + " each split, and `vocabulary` is the number of words. `unigram_perplexity` is the"
+      "`nas` has read the text. `train`, `valid` and `test` count tokens. `unigram_perplexity` is the"
           + " validation perplexity of a model that uses only word frequencies. `hash` is the"
           + " beginning of the text's SHA-256, which must be the same for all workers."
-          + " `unknown_train`, `unknown_valid` and `unknown_test` are the fractions of"
-          + " out-of-vocabulary words."),
+          + " The last three are shares of unknown words."),
   WORDS_UNKNOWN(
       Level.WARN,
       List.of("corpus", "reason"),
@@ -204,7 +197,7 @@ public enum LogEvent implements Labelled {
           "agreement"),
       "An epoch is over. The values are those of its row in epochs.csv, with four digits."
           + " Empty columns are omitted. `perplexity` is the mean over the architectures evaluated in the"
-          + " controller phase. `policy_loss` is the policy-gradient loss. `reconstruction_loss` is `none` if no update used that loss."
+          + " controller phase. `reconstruction_loss` is `none` if no update used that loss."
           + " `favourite` has the choice of each decision that the controller has sampled most often in this epoch, and `agreement` is the mean share of the samples that have these choices."),
   EPOCH_LIMITED(
       Level.DEBUG,
@@ -225,7 +218,7 @@ public enum LogEvent implements Labelled {
       Level.WARN,
       List.of("epoch", "best_perplexity", "vocabulary", "remedy"),
       "The epoch's best architecture is no better than guessing words at random. The warning is not"
-          + " repeated while this remains true. `vocabulary` is the vocabulary size. `remedy`"
+          + " repeated while this remains true. `remedy`"
           + " lists the settings to lower."),
   CELLS_DIVERGED(
       Level.WARN,
@@ -236,7 +229,7 @@ public enum LogEvent implements Labelled {
       Level.WARN,
       List.of("epoch", "entropy", "remedy"),
       "The policy samples the same architecture in at least nine of ten cases: its entropy is below"
-          + " 0.1 nats per architecture. `remedy` lists the settings to change."),
+          + " 0.1 nats per architecture."),
   LEASE_GRANTED(
       Level.DEBUG,
       List.of("task", "attempt", "worker", "work", "architectures"),
@@ -251,8 +244,7 @@ public enum LogEvent implements Labelled {
       List.of("task", "attempt", "worker", "work", "seconds", "wait_seconds", "tokens", "loss"),
       "A worker finished a leased task. `seconds` is the computation time. `wait_seconds`"
           + " is the time the device was idle beforehand, waiting for a task or for weights."
-          + " `tokens` is the number of tokens processed, and `loss` is their mean loss in nats"
-          + " per token. A program has 0 `tokens` and the `loss` `none`. A trial that is stopped early"
+          + " `loss` is in nats per token. A program has 0 `tokens` and the `loss` `none`. A trial that is stopped early"
           + " also ends with this event. The worker's node logs it."),
   EVALUATION_PROMOTED(
       Level.INFO,
@@ -338,8 +330,7 @@ public enum LogEvent implements Labelled {
       Level.DEBUG,
       List.of("task", "step", "worker", "perplexity", "reward", "choices"),
       "One architecture of a controller step was evaluated on a validation minibatch. `step` counts"
-          + " the controller steps of the whole search, from 0. If a program evaluates the"
-          + " architectures, `choices` has the names and values of the choices as JSON text."),
+          + " the controller steps of the whole search, from 0. A program has its `choices` as JSON text."),
   CANDIDATE_SCORED(
       Level.DEBUG,
       List.of("task", "candidate", "worker", "perplexity", "architecture", "model"),
@@ -418,7 +409,7 @@ public enum LogEvent implements Labelled {
       "The policy took a step of Adam. `step` is the zero-based index of this update."
           + " `version` counts the updates applied so far. The losses and the entropy (in nats per"
           + " architecture) are measured before the update. `baseline` is the reward baseline after the update."
-          + " `gradient_norm` is the global norm of the gradient."),
+          + ""),
   POLICY_STEP_DROPPED(
       Level.WARN,
       List.of("epoch", "step", "gradient_norm"),
@@ -472,7 +463,7 @@ public enum LogEvent implements Labelled {
       Level.DEBUG,
       List.of("store", "request", "bytes", "seconds"),
       "A worker on another node pulled or pushed weights (`request`: `pull`, `push`)."
-          + " `bytes` is the size of the weights, `seconds` the time from the request to the"
+          + " `seconds` is the time from the request to the"
           + " answer."),
   TRANSFER_CLOSED(
       Level.WARN,
@@ -645,8 +636,7 @@ public enum LogEvent implements Labelled {
       List.of("command", "by", "accepted", "answer"),
       "A user sent this node a command: `submit`, `pause`, `resume`, `stop`, `priority`,"
           + " `weight` or `drain NODE`. `by` identifies the sender: the client program, the user"
-          + " name and the network address. The client and user names are not verified. `answer`"
-          + " is the reply sent to the user. For `submit`, the reply is the name of the search."),
+          + " name and the network address. The client and user names are not verified. For `submit`, the `answer` is the name of the search."),
   SEARCH_ACCEPTED(
       Level.INFO,
       List.of("search"),
