@@ -6,6 +6,7 @@ import re
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import actornas
 import library_models as tiny
@@ -17,6 +18,7 @@ import transformers
 import yaml
 from actornas._job.calls import Call
 from actornas._shrink import command, runtimes
+from actornas._shrink.deliver import onnx_files
 from actornas._shrink.libraries import adapters, configs, folders, layout, serving
 from actornas._shrink.libraries.sentence_transformers import SentenceTransformers
 from actornas._shrink.modules import blueprints
@@ -246,6 +248,28 @@ class DecoderTest(FolderCase):
         inputs = [own.name for own in names["session"].get_inputs()]
         self.assertEqual(inputs[:4], ["input_ids", "attention_mask", "position_ids", "past_key_values.0.key"])
         self.assertNotIn("llama.cpp", read("small/shrink.json")["runtimes"])
+
+
+class LargeFileTest(FolderCase):
+    def test_large_weights_lie_beside_their_file_and_each_input_has_its_own_axes(self):
+        class Two(nn.Sequential):
+            def forward(self, query, passage):
+                return super().forward(query).mean(1) - super().forward(passage).mean(1)
+
+        torch.manual_seed(0)
+        model = Two(nn.Embedding(50, 32), nn.Linear(32, 128), nn.ReLU(), nn.Linear(128, 16))
+        data = {"query": torch.randint(50, (256, 4)), "passage": torch.randint(50, (256, 9))}
+        [small] = actornas.shrink(model, train=data, distill="values", flops=0.8, **QUICK)
+
+        with mock.patch.object(onnx_files, "_LARGEST_FILE", 1000):
+            small.save("small", onnx=True)
+
+        names = {f"model{bits}.onnx{part}" for bits in ("", "_int8") for part in ("", "_data")}
+        self.assertEqual({file.name for file in Path("small/onnx").iterdir()}, names)
+        session = onnxruntime.InferenceSession("small/onnx/model_int8.onnx")
+        self.assertEqual([(own.name, own.shape[1]) for own in session.get_inputs()], [(n, f"{n}_1") for n in data])
+        [found] = session.run(None, {name: rows[:3].numpy() for name, rows in data.items()})
+        torch.testing.assert_close(torch.tensor(found), small.load()(**data)[:3], atol=0.02, rtol=0)
 
 
 class InputTest(FolderCase):

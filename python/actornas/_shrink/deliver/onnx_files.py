@@ -155,7 +155,7 @@ def _converted(traced: Any, inputs: list[str], outputs: list[str]) -> Any:
     for entry in (*graph.inputs, *(own for own in graph.outputs if own.name.startswith(PRESENT))):
         for place, dim in enumerate(entry.shape):
             if not isinstance(dim, int):
-                axes.setdefault(str(dim), _axis(entry.name, place, len(entry.shape), has_cache))
+                axes.setdefault(str(dim), _axis(entry.name, place, entry.name == inputs[0], has_cache))
     nodes = [*graph.all_nodes()]
     values = [*graph.inputs, *graph.initializers.values(), *(value for node in nodes for value in node.outputs)]
     for holder in (model, graph, *nodes, *values):
@@ -182,16 +182,18 @@ def _fold_transposed(graph: Any) -> None:
         graph.node.remove(node)
 
 
-def _axis(name: str, place: int, rank: int, has_cache: bool) -> str:
-    if not place:
-        return "batch_size" if name in (IDS, "pixel_values") or "input" not in name[:5] else f"{name}_rows"
+def _axis(name: str, place: int, is_first: bool, has_cache: bool) -> str:
+    """ONNX Runtime takes two axes of one name for equally long, so an unknown input gets its own names."""
+    has_tokens = name.removeprefix("decoder_") in (IDS, MASK, TYPES, POSITIONS)
+    if not place and (is_first or has_tokens or name.startswith((PAST, PRESENT))):
+        return "batch_size"
     if name.startswith(PAST):
         return "past_sequence_length"
     if has_cache and name.startswith((MASK, PRESENT)):
         return "total_sequence_length"
-    if rank == 4:
-        return ("num_channels", "height", "width")[place - 1]
-    return f"{'decoder_' * name.startswith(('decoder_', 'labels'))}sequence_length" if place == 1 else f"{name}_{place}"
+    if has_tokens and place == 1:
+        return f"{'decoder_' * name.startswith('decoder_')}sequence_length"
+    return ("batch_size", "num_channels", "height", "width")[place % 4] if name == "pixel_values" else f"{name}_{place}"
 
 
 def _save(model: Any, file: Path) -> None:
