@@ -137,7 +137,7 @@ class FolderTest(CommandCase):
 class RefusalTest(CommandCase):
     def loaded(self, model, **options):
         usual = {"model": str(model), "trust_remote_code": None, "memory": 8e9, "device": "cpu", "max_tokens": None}
-        return command._load(usual | options)
+        return command._load(usual | options, command._source(usual | options))
 
     def refusal(self, model, **options):
         with self.assertRaises(ConfigurationError) as raised:

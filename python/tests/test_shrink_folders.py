@@ -274,8 +274,7 @@ class LargeFileTest(FolderCase):
 
 class InputTest(FolderCase):
     def loaded(self, name):
-        usual = {"trust_remote_code": None, "memory": 8e9, "device": "cpu", "max_tokens": None}
-        return command._load(usual | {"model": name})
+        return command._load({"memory": 8e9, "device": "cpu", "max_tokens": None}, Source(name))
 
     def test_the_command_merges_an_adapter_alone_and_beside_whole_weights(self):
         tiny.saved(tiny.bert(), "base")

@@ -102,7 +102,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
     if options["core"]:
         submitting.require_reachable(options["core"])
     with status_line.step("loading the model", options["quiet"]):
-        published = _load(options)
+        published = _load(options, source := _source(options))
         rows, given = _rows(options, published)
 
     from .._job.copies import own_generators, reusing_memory
@@ -130,7 +130,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         latency_runtime=timed_in,
         runtimes=wanted,
         trims_vocabulary=options["trim_vocabulary"],
-        origin=_source(options),
+        origin=source,  # it remembers what the hub has answered
         command=_shown(options),
         formats=1 + 3 * onnx,
         wording=worded,
@@ -218,14 +218,13 @@ def _source(options: Mapping[str, Any]) -> Source:
     return Source(options["model"], options["trust_remote_code"], options.get("revision"))
 
 
-def _load(options: Mapping[str, Any]) -> Published:
+def _load(options: Mapping[str, Any], source: Source) -> Published:
     arguments.require_pytorch("nas shrink")
 
     import torch
 
     from . import libraries
 
-    source = _source(options)
     library = next((library for library in libraries.ALL if source.config and library.publishes(source)), None)
     if library is None:
         raise ConfigurationError(f"config.json of {source.name} is not that of transformers or timm.")

@@ -31,6 +31,8 @@ PROCESSOR = (r"(video_)?(pre)?processor_config\.json",)
 MODULES = r"(modules|sentence_\w+_config|config_sentence_transformers)\.json", r"\d+_\w+/config\.json"
 CONFIGS = (r"(generation_)?config\.json",)
 _SMALL_FILES = re.escape(CARD), *TERMS, *TOKENIZER, *PROCESSOR, *MODULES, *CONFIGS
+# The command lists the files of a model before its work, so that a failure of the hub cannot end it afterwards.
+_LISTED: dict[Source, list[str]] = {}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -69,6 +71,11 @@ class Source:
         """Its folder in the cache of the hub."""
         files = map(self._cached, ("config.json", ADAPTER))
         return next((Path(file).parent for file in files if isinstance(file, str)), None)
+
+    @property
+    def downloaded(self) -> Source:
+        """What this machine has of it, which needs no network."""
+        return self if self.is_folder else Source(str(self._snapshot))
 
     @property
     def commit(self) -> str | None:
@@ -135,8 +142,13 @@ class Source:
             return self._local_file(name)
         import huggingface_hub
 
+        # Once the files are listed, the hub is asked only for those that the cache lacks.
+        listed = _LISTED.get(self)
+        if listed is not None and name not in listed:
+            return None
         try:
-            return Path(huggingface_hub.hf_hub_download(self.name, name, revision=self.revision))
+            revision = self.revision if listed is None else self.commit or self.revision
+            return Path(huggingface_hub.hf_hub_download(self.name, name, revision=revision))
         except Exception as error:
             if _status(error) == 404 and not re.match("Repository|Revision", type(error).__name__):
                 return None
@@ -222,16 +234,12 @@ class Source:
 
     def small_files(self) -> dict[str, Path]:
         """Returns those that a smaller model may inherit, by their names."""
-        own = self._small_files() if self.is_folder else _of_hub(self)
+        own = {name: file for name in matching(self._names(), _SMALL_FILES) if (file := self._own_file(name))}
         if self.base is self:
             return own
         inherited = self.base.small_files()
         both = (name for name in matching(own, TERMS) if name in inherited)
         return inherited | own | {f"base-{name}": inherited[name] for name in both}
-
-    def _small_files(self) -> dict[str, Path]:
-        names = matching(self._names(), _SMALL_FILES)
-        return {name: file for name in names if (file := self._own_file(name))}
 
     def _names(self) -> list[str]:
         if folder := Path(self.name) if self.is_folder else _is_offline() and self._snapshot:
@@ -240,7 +248,9 @@ class Source:
         import huggingface_hub
 
         try:
-            return list(huggingface_hub.list_repo_files(self.name, revision=self.revision))
+            if self not in _LISTED:
+                _LISTED[self] = list(huggingface_hub.list_repo_files(self.name, revision=self.revision))
+            return _LISTED[self]
         except Exception as error:
             raise ConfigurationError(
                 f"The files of {self.name} cannot be listed ({error!r:.120}). Check the network. "
@@ -266,12 +276,6 @@ class Source:
 
 def matching(names: Iterable[str], patterns: Iterable[str]) -> list[str]:
     return [*filter(re.compile("|".join(patterns), re.IGNORECASE).fullmatch, names)]
-
-
-@functools.cache
-def _of_hub(source: Source) -> dict[str, Path]:
-    """The command asks before its work, and a failure of the hub must not end it afterwards."""
-    return source._small_files()
 
 
 def _is_offline() -> bool:

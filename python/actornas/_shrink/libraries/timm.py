@@ -108,7 +108,7 @@ class Timm(Library):
             raise ConfigurationError("Only a model from timm.create_model has a config to save. Use torch.save.")
         origin, pool = self.origin(module), getattr(module, "global_pool", None)
         pool = getattr(pool or member(module, "head.global_pool"), "pool_type", pool)
-        arguments = origin.config.get("model_args", {}) if origin and origin.is_here else {}
+        arguments = origin.downloaded.config.get("model_args", {}) if origin and origin.is_here else {}
         if recorded := getattr(timm.models, "get_model_args", None):  # a newer timm knows all arguments
             arguments |= recorded(module)
         arguments |= {"num_classes": module.num_classes} | ({"global_pool": pool} if isinstance(pool, str) else {})
