@@ -291,7 +291,11 @@ class LifeCycleContractTest {
     await()
         .pollDelay(Duration.ZERO)
         .atMost(Duration.ofMinutes(1))
-        .until(() -> SearchBook.stage(run).filter(SearchStage::isOpen).isEmpty());
+        .until(
+            () ->
+                SearchBook.stage(run).filter(SearchStage::isOpen).isEmpty()
+                    // The recorder of a failed search stops a moment later.
+                    && Files.notExists(RunFile.PROGRESS.in(run)));
   }
 
   private static List<Tried> trials(Path run) throws IOException {
