@@ -194,6 +194,7 @@ final class LedSearch {
     if (message.isEmpty()
         && stage != SearchStage.PAUSED
         && needsPermission
+        && nodes.count() > 0 // after a restart, the nodes are only reconnecting
         && !nodes.allowPrograms()) {
       message = NO_PROGRAMS;
     }

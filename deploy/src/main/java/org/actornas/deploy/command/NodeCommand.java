@@ -60,7 +60,8 @@ final class NodeCommand implements Callable<Integer> {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Set one key, such as cluster.port=25521. Overrides the file; may be repeated.")
+      description =
+          "Set one key, such as cluster.port=25521. Overrides the file and the variables; may be repeated.")
   private List<String> assignments = new ArrayList<>();
 
   NodeCommand(PrintStream out) {
@@ -124,6 +125,7 @@ final class NodeCommand implements Callable<Integer> {
     if (file != null) {
       sources.file(file);
     }
+    sources.nodeVariables(System.getenv());
     assignments.forEach(sources::assignment);
     if (role != null) {
       sources.option("--role " + role, "cluster.roles", role);

@@ -303,6 +303,23 @@ public final class ConfigSources {
     return this;
   }
 
+  /**
+   * Adds the {@link NodeVariables} that are set and not empty. They override the file, and later
+   * assignments override them.
+   */
+  public ConfigSources nodeVariables(Map<String, String> environment) {
+    NodeVariables.KEYS.forEach(
+        (variable, key) -> {
+          String value = environment.getOrDefault(variable, "");
+          if (!value.isEmpty()) {
+            layers.assignments =
+                layers.assignments.withValue(
+                    "nas." + key, WrittenValue.plain(value, variable + "=" + value));
+          }
+        });
+    return this;
+  }
+
   /** Whether a text begins with a quoted word that other words follow. */
   private static boolean isCommandLine(String value) {
     return value.matches("(?s)\"[^\"\\\\]+\"\\s.*");

@@ -146,8 +146,7 @@ public final class SettingNotes {
                     note ->
                         warning(
                             DEVICES,
-                            note.text()
-                                + ". A node with conf/worker.conf takes them from NAS_DEVICES when it starts"))
+                            note.text() + ". A node takes them from NAS_DEVICES when it starts"))
                 .stream(),
             withoutMatrixUnits(config, MatrixUnits::existOn).stream(),
             tooNewGpu(config, Gpus::model).stream(),
