@@ -171,6 +171,10 @@ class MistakesTest(SearchCase):
             "returns None .* return statement": {"function": lambda choices: None},
             "returns a model with choices": {"function": lambda choices: Net()},
             "function fails with .*'widht'": {"space": {"widht": [8, 16]}},
+            "does not get learning_rate": {
+                "space": SPACE | {"learning_rate": [0.1]},
+                "function": lambda choices: choices["learning_rate"],
+            },
             "cost fails .*ZeroDivisionError": {"cost": lambda model: 1 / 0, "max_cost": 1},
             "cost fails .* must be a number": {"cost": lambda model: None, "max_cost": 1},
             "cost fails .* finite": {"cost": lambda model: math.nan, "max_cost": 1},

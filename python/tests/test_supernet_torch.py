@@ -10,6 +10,7 @@ import weakref
 
 import actornas
 import torch
+from actornas._supernet.torch_loader import LoaderSplit
 from safetensors.torch import load_file
 from supernet_worker import Worker
 from torch import nn, optim
@@ -287,6 +288,14 @@ class TrainingTest(unittest.TestCase):
             self.assertEqual((program.train(0, layer=False)["dropped"], program.sent), (0, []))
             program.train(1, layer=True)
             self.assertIn("weight", program.sent)
+
+    def test_a_last_batch_of_one_row_trains_with_rows_of_the_batch_before(self):
+        rows = torch.arange(9)
+        train, valid = (LoaderSplit(name, DataLoader(rows, 4)) for name in ("train", "valid"))
+
+        self.assertEqual([train.rows_of(0, step, 4) for step in (1, 2)], [[4, 5, 6, 7], [5, 6, 7, 8]])
+        self.assertEqual(valid.in_order(4)[-1], [8])
+        self.assertEqual(LoaderSplit("train", DataLoader(rows, 1)).rows_of(0, 8, 1), [8])
 
     def test_mistakes_are_explained(self):
         net = Net()

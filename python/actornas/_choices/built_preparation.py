@@ -18,7 +18,7 @@ from .._supernet.recipe import Choices
 from .bounds import MEMORY, listed, load, unmet
 from .built import BuiltNet
 from .decisions import Decisions, is_number
-from .factory import RATE, Factory, TooLargeError
+from .factory import DECAY, RATE, Factory, TooLargeError, architecture_in
 from .own_cost import CostError
 from .prepared import Prepared
 from .scaling import Load, Scaling, Shapes
@@ -175,9 +175,14 @@ class BuiltPreparation(Prepared):
 
 
 def _constructor_fails(choices: Choices, error: Exception) -> ConfigurationError:
+    advice = "It receives one dict, as in lambda choices: Net(**choices)."
+    if wanted := [name for name in (RATE, DECAY) if name in choices and name in str(error)]:
+        advice = (
+            f"The function does not get {wanted[0]}, because the call sets the optimizer with that decision. "
+            "If the model needs such an argument, pass it a constant."
+        )
     return ConfigurationError(
-        f"The function fails with the choices {choices}: {error!r:.300}. "
-        "It receives one dict, as in lambda choices: Net(**choices)."
+        f"The function fails with the choices {architecture_in(choices)}: {error!r:.300}. {advice}"
     )
 
 

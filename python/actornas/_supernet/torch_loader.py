@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 import torch
-from torch.utils.data import DataLoader, Dataset
+from torch.utils.data import BatchSampler, DataLoader, Dataset
 
 from .._runtime.randomness import rows, seed_all
 from .split import Batch, Job, Split, parts_of, require_rows
@@ -66,7 +66,11 @@ class LoaderSplit(Split):
             return self._batches[rows(seed, step, usual, 1)[0]]
         epoch, position = divmod(step, len(self._batches))
         batches = self._sampled(seed, epoch)
-        return batches[position % len(batches)]
+        position %= len(batches)
+        if position and len(batches[position]) == 1 and type(self._loader.batch_sampler) is BatchSampler:
+            # Batch normalization rejects a single row, so rows of the batch before fill a last batch of one.
+            return [*batches[position - 1][1:], *batches[position]]
+        return batches[position]
 
     def batches_per_pass(self, batch_size: int) -> int:
         return len(self._batches)

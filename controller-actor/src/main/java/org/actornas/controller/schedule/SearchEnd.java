@@ -46,6 +46,12 @@ public sealed interface SearchEnd {
               .findFirst()
               .map(text -> text.replaceFirst("\\.?$", ". "))
               .orElse("");
+      if (candidates.stream().allMatch(trial -> trial.result().isInvalid())) {
+        return new Failed(
+            "none of the %d final candidates can run. %s"
+                .formatted(candidates.size(), failure)
+                .strip());
+      }
       return new Failed(
           "the search diverged: none of its %d final candidates has a finite %s. %s%s"
               .formatted(

@@ -30,6 +30,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -536,6 +537,21 @@ class ControllerCoreTest {
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())
         .startsWith("the search diverged: none of its 3 final candidates has a finite perplexity");
+  }
+
+  @Test
+  void candidates_that_cannot_run_have_not_diverged() {
+    begin(false);
+    FakeWorker worker = worker("w1");
+    worker.doTasks(2 * 4);
+    for (int candidate = 0; candidate < 3; candidate++) {
+      worker.ask();
+      worker.answer(
+          worker.lease(), new Outcome.Evaluated(List.of(Report.rejection("It is too deep")), 0, 1));
+    }
+
+    assertThat(((SearchEnd.Failed) ended().how()).reason())
+        .isEqualTo("none of the 3 final candidates can run. It is too deep.");
   }
 
   @Test

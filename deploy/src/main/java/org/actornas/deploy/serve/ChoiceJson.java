@@ -46,7 +46,7 @@ final class ChoiceJson {
     if (reply.alternatives().isEmpty()) {
       choice.putNull("logprobs");
     } else if (reply.isChat()) {
-      addRows(choice.putObject("logprobs").putArray("content"), tokens);
+      addRows(choice.putObject("logprobs").putNull("refusal").putArray("content"), tokens);
     } else {
       addColumns(choice.putObject("logprobs"), tokens);
     }

@@ -197,6 +197,7 @@ class ServeTest {
     String body =
         "{" + QUESTION + ", 'temperature': 0, 'logprobs': true, 'top_logprobs': 2, 'stream': %s}";
     JsonNode whole = ask("chat/completions", body.formatted(false)).at("/choices/0");
+    assertThat(whole.at("/logprobs/refusal").isNull()).isTrue();
     String events = send(request(port, "/v1/chat/completions", body.formatted(true))).body();
     JsonNode chunks =
         JSON.readTree(
