@@ -33,10 +33,12 @@ public final class PyTorch implements AutoCloseable {
    * Starts the program.
    *
    * @param precision bfloat16 for {@code torch.autocast}
+   * @param isCompiled whether it uses {@code torch.compile}
    * @param arguments the hidden size H, the batch size B, the number of time steps T, the
    *     vocabulary size V, and the number of threads
    */
-  public static PyTorch start(Precision precision, Integer... arguments) throws IOException {
+  public static PyTorch start(Precision precision, boolean isCompiled, Integer... arguments)
+      throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(SupernetJobs.PYTHON, requireNonNull(System.getProperty("benchmarks.peer"))));
@@ -44,6 +46,7 @@ public final class PyTorch implements AutoCloseable {
       command.add(argument.toString());
     }
     command.add(precision.name().toLowerCase(Locale.ROOT));
+    command.add(isCompiled ? "compiled" : "eager");
     return start(command);
   }
 

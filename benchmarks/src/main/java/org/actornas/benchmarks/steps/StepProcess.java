@@ -1,5 +1,6 @@
 package org.actornas.benchmarks.steps;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -188,7 +189,7 @@ public final class StepProcess implements AutoCloseable {
   }
 
   /**
-   * Benchmarks one model size against a PyTorch implementation of the same model. On a CPU with
+   * Benchmarks one model size against the faster of eager and compiled PyTorch. On a CPU with
    * matrix units, it also compares bfloat16 with PyTorch's autocast.
    */
   public static List<Result> compare(int hidden, int threads, int rounds) throws Exception {
@@ -201,37 +202,58 @@ public final class StepProcess implements AutoCloseable {
   private static Result compare(Size size, int threads, int rounds, Precision precision)
       throws Exception {
     try (StepProcess steps = new StepProcess(size, threads, precision);
-        PyTorch peer =
-            PyTorch.start(
-                precision,
-                size.hidden(),
-                size.batch(),
-                size.steps(),
-                size.vocabulary(),
-                steps.cores())) {
+        PyTorch eager = steps.peer(precision, false);
+        PyTorch compiled = steps.peer(precision, true)) {
       List<Timed> timed = new ArrayList<>(steps.timed());
-      timed.add(Timed.warmed("PyTorch's ceiling", 2, () -> peer.run("product")));
-      timed.add(Timed.warmed("PyTorch's training", 2, () -> peer.run("train " + steps.nextCell())));
-      timed.add(
-          Timed.warmed("PyTorch's evaluation", 2, () -> peer.run("evaluate " + steps.nextCell())));
+      timed.add(Timed.warmed("PyTorch's ceiling", 2, () -> eager.run("product")));
+      for (String command : List.of("train ", "evaluate ")) {
+        timed.add(
+            Timed.warmed(command + "eagerly", 1, () -> eager.run(command + steps.nextCell())));
+        timed.add(
+            Timed.warmed(command + "compiled", 1, () -> compiled.run(command + steps.nextCell())));
+      }
       Rounds times = Rounds.time(rounds, timed);
+      int training = faster(times, 4, 5);
+      int evaluation = faster(times, 6, 7);
       String title =
           precision == Precision.FLOAT32
               ? "Steps, compared with PyTorch "
               : "Steps in bfloat16, compared with autocast in PyTorch ";
-      return Result.of(title + peer.version(), size.toString())
+      return Result.of(title + eager.version(), size.toString())
           .with("intra-op threads", steps.session.intraOpThreads())
           .with("inter-op threads", steps.session.interOpThreads())
           .with("training s", times.seconds()[1])
-          .with("PyTorch", times.seconds()[4])
-          .with("times as fast", times.ratio(4, 1))
+          .with("eager PyTorch", times.seconds()[4])
+          .with("compiled PyTorch", times.seconds()[5])
+          .with("times as fast", times.ratio(training, 1))
           .with("evaluation s", times.seconds()[2])
-          .with("PyTorch's", times.seconds()[5])
-          .with("times as fast in evaluation", times.ratio(5, 2))
+          .with("PyTorch's best", times.seconds()[evaluation])
+          .with("times as fast in evaluation", times.ratio(evaluation, 2))
+          .with(
+              "training, of the ceiling of float32",
+              scaled(size.trainingFlops() / MatrixProduct.FLOPS, times.ratio(0, 1)))
           .with("ceiling GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(0)))
           .with("PyTorch's GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(3)))
           .with("CPU of others %", times.othersCpuPercent());
     }
+  }
+
+  private PyTorch peer(Precision precision, boolean isCompiled) throws IOException {
+    return PyTorch.start(
+        precision,
+        isCompiled,
+        size.hidden(),
+        size.batch(),
+        size.steps(),
+        size.vocabulary(),
+        cores());
+  }
+
+  private static int faster(Rounds times, int one, int other) {
+    double[] ratios = times.ratio(one, other);
+    return Arrays.stream(ratios).filter(ratio -> ratio < 1).count() * 2 > ratios.length
+        ? one
+        : other;
   }
 
   /** Returns the number of cores that a step can use. */

@@ -16,8 +16,13 @@ public enum PrecisionChoice {
 
   public static final String KEY = "nas.tensorflow.precision";
 
-  /** The smallest hidden size for {@link #AUTO}. Smaller products hardly repay the conversions. */
-  private static final int LARGE = 512;
+  /**
+   * The smallest hidden sizes for {@link #AUTO}. Smaller products hardly repay the conversions. On
+   * a CPU, docs/benchmarks.md has the gain at this size.
+   */
+  private static final int LARGE_ON_CPU = 200;
+
+  private static final int LARGE_ON_GPU = 512;
 
   /** The precision of the sessions. It is float32 until {@link #AUTO} is replaced. */
   public Precision ofSessions() {
@@ -35,7 +40,7 @@ public enum PrecisionChoice {
       return this;
     }
     boolean wantsAllBits = math != GpuMath.FAST && devices.stream().anyMatch(Device::isGpu);
-    return hidden >= LARGE
+    return hidden >= large(devices)
             && !wantsAllBits
             && !devices.isEmpty()
             && devices.stream().allMatch(hasMatrixUnits)
@@ -43,8 +48,13 @@ public enum PrecisionChoice {
         : FLOAT32;
   }
 
+  private static int large(List<Device> devices) {
+    return devices.stream().anyMatch(Device::isGpu) ? LARGE_ON_GPU : LARGE_ON_CPU;
+  }
+
   /** Says so if {@link #AUTO} gives float32 only because the shared model is small. */
   public static Optional<Diagnostic> note(SearchConfig config) {
+    int large = large(config.workers().devices());
     return Optional.of(
             Diagnostic.note(
                 "precision-float32",
@@ -53,8 +63,8 @@ public enum PrecisionChoice {
             any ->
                 config.precision() == AUTO
                     && config.finals().budget() > 0
-                    && config.trainedHidden() < LARGE
-                    && config.training().sizing().roughHidden() >= LARGE);
+                    && config.trainedHidden() < large
+                    && config.training().sizing().roughHidden() >= large);
   }
 
   /**

@@ -23,6 +23,8 @@ class PrecisionChoiceTest {
   @CsvSource({
     "AUTO, 512, cpu gpu:0, FAST, BFLOAT16, BFLOAT16",
     "AUTO, 511, cpu gpu:0, FAST, FLOAT32, FLOAT32",
+    "AUTO, 200, cpu, FAST, BFLOAT16, BFLOAT16",
+    "AUTO, 199, cpu, FAST, FLOAT32, FLOAT32",
     "AUTO, 1000, gpu:0 gpu:1, FAST, FLOAT32, FLOAT32",
     "AUTO, 1000, gpu:0, FLOAT32, FLOAT32, FLOAT32",
     "AUTO, 1000, cpu, FLOAT32, BFLOAT16, BFLOAT16",
