@@ -26,10 +26,10 @@ jobs:
           apt-get update
           apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git procps unzip
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: bash .ci/run
