@@ -486,6 +486,9 @@ paths:
                 type: object
                 required: [finalists, nodes, unit, changes, losses, training]
                 properties:
+                  baseline_minibatches:
+                    type: [number, "null"]
+                    description: those of a finished baseline model with the same time. Its curves count the chosen model's
                   losses:
                     type: array
                     description: the training loss of each model, by minibatches. A long curve is averaged to at most 400 points
@@ -619,10 +622,11 @@ paths:
               schema:
                 type: object
                 unevaluatedProperties: false
-                required: [untrained, trained]
+                required: [untrained, trained, verdict]
                 properties:
                   untrained: {$ref: "#/components/schemas/ControllerState"}
                   trained: {$ref: "#/components/schemas/ControllerState"}
+                  verdict: {type: array, items: {type: string}, description: whether the controller has learned and remembers}
   /api/effects:
     get:
       summary: How the results of architectures with each choice differ from the mean
@@ -1001,6 +1005,20 @@ components:
             stage: {enum: [controller, derivation, retraining, finals]}
             result: {$ref: "#/components/schemas/Result"}
             value: {$ref: "#/components/schemas/Number", description: of the objective}
+        answer:
+          type: [object, "null"]
+          description: the numbers of a finished shrink before and after, for display; null for any other run
+          required: [title, fault, changes, sentences]
+          properties:
+            title: {type: string}
+            fault: {type: string, description: why the model should not be used; empty for a sound one}
+            changes:
+              type: array
+              items:
+                type: object
+                required: [name, before, after, remark]
+                properties: {name: {type: string}, before: {type: string}, after: {type: string}, remark: {type: string}}
+            sentences: {type: array, items: {type: string}, description: what the model has lost}
         tables:
           type: array
           description: the problem's own tables, for display. A finished shrink has its models and the widths of their layers

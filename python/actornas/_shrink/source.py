@@ -58,6 +58,11 @@ class Source:
         return os.path.isdir(self.name)
 
     @property
+    def title(self) -> str:
+        """Its name without a path of this machine."""
+        return os.path.basename(os.path.abspath(self.name)) if self.is_folder else self.name
+
+    @property
     def is_here(self) -> bool:
         """Whether the model is a folder, or has been downloaded."""
         if self.is_folder:

@@ -101,7 +101,7 @@ def models(
         model.fault = assessor.fault(own, model, one.entrant["numbers"], choice, calibrated_rows or 0)
         write_latency(folder, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
         of_original = {name: usual[name] for name in own.numbers | prepared.quality if name in usual}
-        first += assessor.write(folder, own, one.bound, measured, of_original)
+        first += assessor.write(folder, own, model, measured, of_original)
         for doubt in [*assessor.doubts(own, model), *remarks.doubts(prepared, model, one.entrant["leader"])]:
             concerned.setdefault(doubt, []).append(f"{one.bound:g}")
         kept, sizes = finals.get("kept", {}).get(one.entrant["folder"]), model_files.layers_in(folder).get("layers")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import dataclasses
 import json
 import math
-import os
 import shutil
 import tempfile
 from collections.abc import Callable
@@ -164,7 +163,7 @@ class Saver:
     def _record(self, model: SmallerModel, own: Assessment, staged: Path, source: Source | None) -> dict[str, Any]:
         """Returns what shrink.json says in any case."""
         original, goal = self._original, self._prepared.goal
-        title = _title(source) if source else type(original.given).__name__
+        title = original.title
         licence = {key: value for key, value in (source.card() if source else {}).items() if key.startswith("license")}
         scored = (
             f" The scores are those of {counted(len(own.compared.examples), 'labelled row')}." if own.compared else ""
@@ -177,7 +176,7 @@ class Saver:
                 "name": title,
                 "is_published": bool(source and not source.is_folder),
                 "revision": source.commit if source else None,
-                "base": _title(source.base) if source and source.base is not source else None,
+                "base": source.base.title if source and source.base is not source else None,
                 "licence": licence,
                 "numbers": self._shown(self._usual),
             },
@@ -253,10 +252,6 @@ class Saver:
             | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}
             for place, file in enumerate(files)
         ]
-
-
-def _title(source: Source) -> str:
-    return os.path.basename(os.path.abspath(source.name)) if source.is_folder else source.name
 
 
 def _prepare_for_browsers(folder: Path) -> None:

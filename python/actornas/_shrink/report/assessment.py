@@ -128,7 +128,12 @@ def finite(value: float | None) -> float | None:
 
 
 def write(
-    folder: Path, own: Assessment, numbers: Mapping[str, float], usual: Mapping[str, float], tables: Sequence[Table]
+    folder: Path,
+    own: Assessment,
+    numbers: Mapping[str, float],
+    usual: Mapping[str, float],
+    tables: Sequence[Table],
+    fault: str | None,
 ) -> None:
     """Writes quality.json for nas show, the page and the report. A stored run may be read-only."""
     content = {
@@ -136,6 +141,7 @@ def write(
         "numbers": {name: value for name, value in numbers.items() if finite(value) is not None},
         "intervals": own.intervals,
         "changes": own.changes,
+        "fault": fault,
         "tested_lines": [one.record.line for one in own.compared.examples if one.record.line] if own.compared else [],
         "tables": [dataclasses.asdict(table) for table in tables if table.rows],
     }

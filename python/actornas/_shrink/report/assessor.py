@@ -160,7 +160,12 @@ class Assessor:
             yield "has an agreement that says nothing: the original gives all measured rows the same answer."
 
     def write(
-        self, folder: Path, own: Assessment, bound: float, numbers: Mapping[str, float], usual: Mapping[str, float]
+        self,
+        folder: Path,
+        own: Assessment,
+        model: SmallerModel,
+        numbers: Mapping[str, float],
+        usual: Mapping[str, float],
     ) -> list[str]:
         """Gives the run the tables of a model. Returns the notes for the screen."""
         request, found = self._original.request, own.findings
@@ -172,7 +177,8 @@ class Assessor:
             *(losses.with_labels(own.compared, request.fields.group) if own.compared else ()),
             *losses.without_labels(found, request.head.classes if request.head else (), rows, request.by),
         ]
-        assessment.write(folder, own, numbers, usual, tables)
-        sentences = " ".join(own.sentences(f"The model within {bound:g}", self._scoring.title if self._scoring else ""))
+        assessment.write(folder, own, numbers, usual, tables, model.fault)
+        file = self._scoring.title if self._scoring else ""
+        sentences = " ".join(own.sentences(f"The model within {model.bound:g}", file))
         lost = " ".join(table.summary for table in tables if table.summary)
         return [text for text in (sentences, lost) if text]

@@ -184,6 +184,10 @@ class Original:
         return self.row_flops * self.batch_rows() < _CHEAP_FLOPS
 
     @property
+    def title(self) -> str:
+        return self.request.origin.title if self.request.origin else type(self.given).__name__
+
+    @property
     def most_rows(self) -> int:
         """The rows that are enough to keep the device busy."""
         return max(_FEW_ROWS, int(_FLOPS_OF_A_BATCH * self._speed / max(1, self.row_flops)))

@@ -223,6 +223,7 @@ def _description(
     }
     traced = traced_names(original, elastic)
     facts = {
+        "name": original.title,
         "numbers": {name: value for name, value in numbers.items() if math.isfinite(value)} | costs,
         "shapes": {name: list(parameter.shape) for name, parameter in given.named_parameters() if name in traced},
         "unused": {name: layers.digest(tensor) for name, tensor in layers.untraced(model, tensors).items()},

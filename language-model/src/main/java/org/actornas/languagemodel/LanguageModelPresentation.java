@@ -24,6 +24,7 @@ import org.actornas.languagemodel.recipe.Wording;
 import org.actornas.languagemodel.report.LanguageModelReport;
 import org.actornas.languagemodel.training.TrainingLength;
 import org.actornas.languagemodel.training.TrainingSettings;
+import org.actornas.languagemodel.training.model.LstmSize;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
@@ -153,6 +154,9 @@ final class LanguageModelPresentation extends CellPresentation {
             + CellResult.brief(split)
             + ".");
     words.put("baseline_note", "The baseline model is a plain LSTM.");
+    if (recipe.lstm() == LstmSize.SAME_TIME) {
+      words.put("paced_note", "It gets as much processor time");
+    }
     words.put("in_controller", "on one minibatch");
     words.put("in_finals", "on " + split);
     String scored = "on " + wording.samples().scoredOn(split);

@@ -139,6 +139,11 @@ public interface Presentation {
     return Optional.empty();
   }
 
+  /** Reads what the run has made of the user's own model; empty if it began without one. */
+  default Optional<RunAnswer> answer(Path run) throws IOException {
+    return Optional.empty();
+  }
+
   /** Reads the tables that say more about a run than its trials do. */
   default List<ResultTable> leadingTables(Path run) throws IOException {
     return List.of();

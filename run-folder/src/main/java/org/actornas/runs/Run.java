@@ -100,6 +100,15 @@ public final class Run {
     }
   }
 
+  /** Reads the {@link Presentation#answer}. */
+  public Optional<RunAnswer> answer() throws UnreadableRunException {
+    try {
+      return plan().problem().presentation().answer(folder);
+    } catch (IOException e) {
+      throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
+    }
+  }
+
   /**
    * Reads the files of the run. Rows of history.jsonl that were read before are not read again.
    *

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.json.JsonText;
+import org.jspecify.annotations.Nullable;
 
 /** The files that {@code actornas.shrink} writes beside each of its models. */
 public final class SmallerModelFiles {
@@ -41,7 +42,14 @@ public final class SmallerModelFiles {
     }
   }
 
-  public record Original(Map<String, Double> numbers) {}
+  /**
+   * @param name empty if the file has none
+   */
+  public record Original(String name, Map<String, Double> numbers) {
+    public Original {
+      name = Objects.requireNonNullElse(name, "");
+    }
+  }
 
   /** The times of one call, which the caller of shrink measures after the search. */
   public record Latency(int rows, double originalMs, double ms) {}
@@ -49,13 +57,35 @@ public final class SmallerModelFiles {
   /**
    * What that caller measures on rows that have chosen nothing.
    *
+   * @param fault says why the model should not be used; may be empty
    * @param tables those of the intervals, and of what the model has lost
    */
   public record Quality(
-      Map<String, Double> original, Map<String, Double> numbers, List<Table> tables) {}
+      Map<String, Double> original,
+      Map<String, Double> numbers,
+      Map<String, List<@Nullable Double>> intervals,
+      String fault,
+      List<Table> tables) {
+    public Quality {
+      fault = Objects.requireNonNullElse(fault, "");
+      intervals = Objects.requireNonNullElse(intervals, Map.of());
+    }
+  }
 
+  /**
+   * @param summary says what the model has lost most; may be empty
+   */
   public record Table(
-      String name, String title, String caption, List<String> head, List<List<String>> rows) {}
+      String name,
+      String title,
+      String caption,
+      List<String> head,
+      List<List<String>> rows,
+      String summary) {
+    public Table {
+      summary = Objects.requireNonNullElse(summary, "");
+    }
+  }
 
   public record Model(
       FinalsResult.Entrant entrant,

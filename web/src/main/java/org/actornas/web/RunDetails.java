@@ -21,6 +21,7 @@ import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunAnswer;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunProgress;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param trained its result after training from scratch; null if it has not been trained
  * @param finals the models of the finals; null unless they have more to show than a winner
  * @param comparison the numbers of the chosen model; empty until its training has ended
+ * @param answer what has become of the user's own model; null for a run without one
  * @param tables the problem's own tables
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
@@ -73,6 +75,7 @@ record RunDetails(
     @Nullable Object trained,
     @Nullable FinalsTable finals,
     List<Compared> comparison,
+    @Nullable RunAnswer answer,
     List<ResultTable> tables,
     List<DiagnosticView> notes,
     List<List<String>> facts,
@@ -274,6 +277,7 @@ record RunDetails(
         trained(run, presentation),
         record.finalsTable().orElse(null),
         record.finals().map(Compared::all).orElse(List.of()),
+        run.answer().orElse(null),
         run.leadingTables(),
         RunDiagnostics.about(record).stream().map(DiagnosticView::of).toList(),
         Terms.pairs(facts(record)),

@@ -64,7 +64,7 @@ public final class RunPages extends AllDirectives {
 
   /** Computes an answer from a run. */
   @FunctionalInterface
-  private interface RunAnswer {
+  private interface OfRun {
     Object of(RunSnapshot record, Parameters parameters) throws Exception;
   }
 
@@ -138,7 +138,7 @@ public final class RunPages extends AllDirectives {
                             EventStreamMarshalling.toEventStream()))));
   }
 
-  private Route ofRun(String path, RunAnswer answer) {
+  private Route ofRun(String path, OfRun answer) {
     return requests.json(path, parameters -> answer.of(run(parameters).read(), parameters));
   }
 
@@ -336,6 +336,6 @@ public final class RunPages extends AllDirectives {
     for (String name : parameters.all("run")) {
       folders.add(run(name).folder());
     }
-    return Requests.file("text/html; charset=UTF-8", ReportPage.of(folders));
+    return ReportPage.of(folders);
   }
 }

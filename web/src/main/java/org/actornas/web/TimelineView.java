@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Run;
 import org.actornas.runs.TrainingFile;
 import org.actornas.runs.results.TrainingPoint;
@@ -29,6 +30,8 @@ import org.slf4j.event.Level;
  * @param unit what the throughput counts
  * @param changes the workers that joined or left
  * @param losses the training loss of each model, as minibatches and value
+ * @param baselineMinibatches how many the baseline model has trained on, if it has ended and kept
+ *     another pace than the curves show
  * @param training the newest steps of a candidate; null until one trains
  */
 record TimelineView(
@@ -37,6 +40,7 @@ record TimelineView(
     String unit,
     List<Change> changes,
     List<Curve> losses,
+    @Nullable Double baselineMinibatches,
     @Nullable TrainingPoint training) {
   private static final int MOST_POINTS = 400;
   private static final int MOST_LINES = 20_000;
@@ -87,6 +91,9 @@ record TimelineView(
         training.losses().entrySet().stream()
             .map(one -> new Curve(one.getKey(), thinned(one.getValue())))
             .toList(),
+        FinalsResult.read(run.folder())
+            .map(finals -> finals.yardstick().get("minibatches"))
+            .orElse(null),
         training.latest().orElse(null));
   }
 

@@ -95,6 +95,7 @@ function Run({ run, tab, query, place }) {
       <nav class="tabs" aria-label="Views of the run">
         ${tabs.map(name => html`
           <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}
+        ${detail?.state === 'finished' && html`<a target="_blank" href=${url('api/report', { run })}>report</a>`}
       </nav>
     </header>
     ${place.cluster && ['queued', 'running'].includes(detail?.state) && html`<${Trouble} run=${run} />`}

@@ -5,6 +5,7 @@ import { changed, choose } from './route.js';
 import { count, counted } from './format.js';
 import { words } from './objective.js';
 import { Choices, Picture, resultColumns, Text } from './architecture.js';
+import { Table } from './finals.js';
 import { Lines } from './chart.js';
 import { Output, TrialFacts, isShared } from './trial.js';
 import { LearningCurves } from './trials.js';
@@ -25,6 +26,8 @@ export function ArchitectureDialog({ detail, line, decisions }) {
   const trial = all && (all.find(one => one.line === Number(line)) ?? all.at(-1));
   const title = !trial ? 'Architecture' : trial.stage !== 'finals' ? `Trial ${trial.step}`
     : !detail.has_finalists || (detail.trained && trial.line === detail.best?.line) ? 'Chosen model' : `Finalist ${trial.step}`;
+  const widths = detail.answer && trial?.stage === 'finals' && trial.line === detail.best?.line
+    && detail.tables.find(table => table.name === 'widths');
   return html`
     <dialog ref=${dialog} aria-label=${title} onClose=${() => choose({ architecture: '', line: '' })}
       onClick=${event => event.target === dialog.current && close()}>
@@ -32,7 +35,7 @@ export function ArchitectureDialog({ detail, line, decisions }) {
         <header><h2>${title}</h2><button onClick=${close}>Close</button></header>
         ${all ? html`
           ${trial && html`<${TrialFacts} ...${{ detail, trial }} />`}
-          <${Picture} ...${shown} />
+          ${widths ? html`<${Table} ...${widths} numbers=${[]} />` : html`<${Picture} ...${shown} />`}
           <${Text} key=${answer.decisions.join()} ...${shown} />
           ${(all.length !== 1 || !detail.by_program) && html`<${Evaluations} ...${{ detail, all }} />`}
           ${trial && detail.by_program && html`

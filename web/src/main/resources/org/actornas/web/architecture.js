@@ -54,12 +54,12 @@ export function resultColumns(detail) {
 }
 
 /* What an evaluation contributes to the ranking. */
-function result({ objective, sign }, { value, state, confirms, invalid, mean_value: mean, result: { failure, stopped } }) {
+function result({ objective, sign }, { value, state, confirms, invalid, stage, mean_value: mean, result: { failure, stopped } }) {
   if (invalid) return html`<span class="soft" title=${failure}>invalid</span>`;
   if (state === 'failed') return html`<span class="bad" title=${failure}>failed</span>`;
   const text = `${confirms ? 'confirmation, ' : ''}${valueText(objective, sign * (mean ?? value))}`;
   if (state === 'infeasible') return html`<span class="soft">breaks a constraint, ${text}</span>`;
-  return stopped ? html`<span class="soft">stopped at ${text}</span>` : html`<strong>${text}</strong>`;
+  return stopped ? html`<span class="soft">${stage === 'finals' ? 'interim test,' : 'stopped at'} ${text}</span>` : html`<strong>${text}</strong>`;
 }
 
 export function Choices({ detail, architecture }) {
@@ -94,6 +94,7 @@ export function Text({ detail, architecture }) {
   const text = detail.has_drawings
     ? architecture.notation ?? architecture.text
     : `{ ${active(detail, architecture).map(([name, , json]) => `${JSON.stringify(name)}: ${json}`).join(', ')} }`;
+  const note = Object.fromEntries(detail.words).choices_note;
   const file = form => url('api/export', { run: detail.run, decisions: decisions.join(','), form });
   async function copy() {
     await navigator.clipboard.writeText(text);
@@ -102,6 +103,7 @@ export function Text({ detail, architecture }) {
   return html`
     <p class="architecture-text"><code>${text}</code>
       ${navigator.clipboard && html`<button onClick=${copy}>${copied ? 'Copied' : 'Copy'}</button>`}</p>
+    ${note && html`<p class="soft">${note}</p>`}
     ${detail.forms.length > 0 && html`
       <details class="save"><summary>Save as …</summary>
         <ul>${detail.forms.map(({ name, label }) => html`

@@ -148,7 +148,7 @@ function Table({ detail, selection, sort, order }) {
 function Row({ one, columns, index }) {
   const link = changed({ line: one.line });
   return html`
-    <tr class="link" aria-rowindex=${index} onClick=${() => { location.hash = link; }}>
+    <tr class="link" aria-rowindex=${index} onClick=${() => choose({ line: one.line })}>
       <th scope="row"><a href=${link} aria-label=${`Open trial ${one.step}`}>${one.step}</a></th>
       ${columns.map(column => html`<td class=${column.text ? 'text' : ''}>${column.value(one)}</td>`)}
     </tr>`;

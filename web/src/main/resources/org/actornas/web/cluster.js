@@ -1,10 +1,11 @@
 /* The searches of a cluster, its nodes and workers, and commands to them. */
-import { html, useEffect, useRef, useState } from './preact.js';
+import { html, useState } from './preact.js';
 import { post, useAnswer } from './server.js';
 import { address } from './route.js';
 import { count, decimal, duration, percent } from './format.js';
 import { stageName, valueText } from './objective.js';
 import { Headings, State, Waiting } from './parts.js';
+import { SubmitDialog } from './submit-dialog.js';
 
 const INTERVAL_MS = 2000;
 const OPEN = ['queued', 'starting', 'running', 'paused', 'broken'];
@@ -18,8 +19,7 @@ export function Cluster() {
 
   async function send(command) {
     try {
-      const reply = await post(command.path, command.body);
-      setMessage({ text: command.body?.config ? `The cluster accepts the search as ${reply.message}.` : reply.message });
+      setMessage({ text: (await post(command.path, command.body)).message });
     } catch (problem) {
       setMessage({ text: problem.message, failed: true });
     }
@@ -28,12 +28,15 @@ export function Cluster() {
     if (confirm(`Stop the search ${answer.run}? Its results so far are saved.`)) command('stop');
   };
   const command = what => {
-    setChosen(what === 'stop' ? '' : answer.run); // keeps showing this search, which may move in the queue
+    setChosen(answer.run); // keeps showing this search, which may move in the queue
     send({ path: `search/${what}`, body: { run: answer.run } });
   };
   const prioritize = (run, priority) => send({ path: 'search/priority', body: { run, priority } });
   const drain = node => {
-    if (confirm(`Drain ${node}? Its workers finish their leases, then the node leaves.`)) {
+    const cores = answer.nodes.filter(one => one.roles.includes('core'));
+    const end = cores.length === 1 && cores[0].name === node
+      ? ' It is the only core node, so the cluster and this page end. The searches continue when you start it again.' : '';
+    if (confirm(`Drain ${node}? Its workers finish their leases, then the node leaves.${end}`)) {
       send({ path: `nodes/${encodeURIComponent(node)}/drain` });
     }
   };
@@ -59,9 +62,9 @@ export function Cluster() {
     <${Nodes} nodes=${answer.nodes} search=${answer.search} drain=${drain} />
     ${answer.workers?.length > 0 && html`<${Workers} workers=${answer.workers} />`}
     ${submitting && html`<${SubmitDialog} close=${() => setSubmitting(false)}
-      submit=${fields => {
-        setSubmitting(false);
-        send({ path: 'search', body: { ...fields, priority: Number(fields.priority) } });
+      accepted=${run => {
+        setChosen(run);
+        setMessage({ text: `The cluster accepts the search as ${run}.` });
       }} />`}`;
 }
 
@@ -129,7 +132,7 @@ function Search({ overview, children }) {
   const { search } = overview;
   const row = overview.searches.find(one => one.run === overview.run);
   const { answer } = useAnswer(`api/runs?run=${encodeURIComponent(overview.run)}`, { run: overview.run });
-  const failed = answer?.runs.find(one => one.run === overview.run)?.trials_failed;
+  const { trials_failed: failed, total_seconds: seconds } = answer?.runs.find(one => one.run === overview.run) ?? {};
   // While models train, done and total add up all of them. The run's page counts the steps of one.
   const [done, total] = search?.training_planned_minibatches
     ? [search.training_minibatches, search.training_planned_minibatches] : [search?.done, search?.total];
@@ -139,7 +142,7 @@ function Search({ overview, children }) {
       ['phase', html`${search.phase === 'finals' ? html`<${FinalPhase} run=${overview.run} />` : stageName({}, search.phase)} ${
         total > 0 ? `${count(done)}/${count(total)}` : ''}`]],
     ...objectiveValues(search),
-    ['time', duration(search.elapsed_seconds)], ['time left', duration(search.remaining_seconds)],
+    ['time', duration(seconds ?? null)], ['time left', duration(search.remaining_seconds)],
     ['checkpoint', html`<${Checkpoint} search=${search} />`]
   ] : [];
   return html`
@@ -199,33 +202,4 @@ function Workers({ workers }) {
         </tbody>
       </table></div>
     </section>`;
-}
-
-/* A form in a dialog. use: a function that receives the values of the fields by their names */
-function Form({ title, action, use, close, children }) {
-  const dialog = useRef();
-  useEffect(() => dialog.current.showModal(), []);
-  const submit = event => {
-    event.preventDefault();
-    use(Object.fromEntries(new FormData(event.target)));
-  };
-  return html`
-    <dialog ref=${dialog} class="form" aria-label=${title} onClose=${close}>
-      <form onSubmit=${submit}>
-        <h2>${title}</h2>
-        ${children}
-        <p class="controls"><button class="main">${action}</button>
-          <button type="button" onClick=${() => dialog.current.close()}>Cancel</button></p>
-      </form>
-    </dialog>`;
-}
-
-function SubmitDialog({ submit, close }) {
-  return html`
-    <${Form} title="Submit a search" action="Submit" use=${submit} close=${close}>
-      <label>Name of the run <input name="run" placeholder="chosen by the cluster if empty" /></label>
-      <label>Priority <input name="priority" type="number" step="1" value="0" /></label>
-      <label>Configuration <textarea name="config" rows="10" spellcheck="false"
-        placeholder="nas.search.epochs = 15"></textarea></label>
-    <//>`;
 }

@@ -113,7 +113,7 @@ function TrialCharts({ runs }) {
 
 function report(runs) {
   const objectives = new Set(runs.map(run => run.objectives.map(objectiveKey).join()));
-  if (objectives.size > 1) {
+  if (objectives.size > 1 && !runs.every(run => run.answer)) {
     return html`<span class="soft">Runs with different objectives have no common report.</span>`;
   }
   if (runs.some(run => run.state !== 'finished')) {
@@ -121,7 +121,8 @@ function report(runs) {
   }
   return html`
     <a class="button" target="_blank" href=${url('api/report', { run: runs.map(run => run.run) })}>Open the report</a>
-    <span class="soft">It says whether the differences are more than chance, and takes up to a minute.</span>`;
+    <span class="soft">${runs.every(run => run.answer) ? 'It has the size, the speed and the score of each model.'
+      : 'It says whether the differences are more than chance, and takes up to a minute.'}</span>`;
 }
 
 function Table({ runs }) {

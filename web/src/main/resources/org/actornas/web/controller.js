@@ -4,6 +4,7 @@ import { useAnswer } from './server.js';
 import { percent, short } from './format.js';
 import { axis, Chart, colour, Lines, tip, tooltip } from './chart.js';
 import { Empty, Waiting } from './parts.js';
+import { Verdict } from './answer.js';
 import { Curves } from './overview.js';
 
 const GROUP_LOOKS = [{ colour: 'blue' }, { colour: 'orange', symbol: 'rect' }, { colour: 'green', symbol: 'triangle' }];
@@ -34,6 +35,7 @@ export function Controller({ run, detail }) {
   ];
   const correlation = [{ name: 'total correlation', colour: own, points: points(epoch => epoch.dependence) }];
   return html`
+    <${Verdict} run=${detail} />
     <${Curves} run=${detail} ofController />
     <section class="charts" aria-label="The controller's choices">
       <${Lines} title="Share of the most frequent choice" epochs=${epochs} from=${0} to=${1} series=${shares}

@@ -1,6 +1,7 @@
 /* The tables of a run's trained models. */
 import { html } from './preact.js';
-import { Headings } from './parts.js';
+import { route } from './route.js';
+import { Heading, Headings } from './parts.js';
 import { Plot } from './plot.js';
 import { linear, valueScale } from './scales.js';
 
@@ -26,11 +27,23 @@ function ModelTable({ chosen, charts = [], known, ...table }) {
     </details>`;
 }
 
-/* bars: whether each number is drawn as a share of the first in its row */
-export function Table({ title, numbers, caption, head, rows, bars }) {
+/* The rows of a table with bars, in the order that the address names. Other columns than the first two are sorted by
+   the share that they keep. */
+function sorted(rows, column, order) {
+  const key = row => column === 1 ? Number(row[1]) : row[column] / row[1] || 0;
+  const ascending = column > 0 && column < rows[0]?.length ? rows.toSorted((one, other) => key(one) - key(other)) : rows;
+  return order === 'desc' ? ascending.toReversed() : ascending;
+}
+
+/* bars: whether each number is drawn as a share of the first in its row. Such a table can be sorted. */
+export function Table({ title, numbers, caption, head, rows: given, bars }) {
+  const { query } = route();
+  const [sort, order] = [query.get('sort') ?? '0', query.get('order') ?? 'asc'];
+  const rows = bars ? sorted(given, Number(sort), order) : given;
   return html`
     <div class="scroll" tabindex="0" role="region" aria-label=${title}><table>
-      <${Headings} labels=${head} numbers=${numbers} />
+      ${bars ? html`<thead><tr>${head.map((label, i) => html`<${Heading} name=${String(i)} text ...${{ label, sort, order }} />`)}</tr></thead>`
+        : html`<${Headings} labels=${head} numbers=${numbers} />`}
       <tbody>${rows.map(row => html`
         <tr><th scope="row" class="text">${row[0]}</th>
           ${row.slice(1).map((text, i) => bars

@@ -8,6 +8,7 @@ import { LearningCurves, Trials } from './trials.js';
 import { Models } from './finals.js';
 import { Nodes, TrainingCurves } from './timeline.js';
 import { KeyNumbers } from './key-numbers.js';
+import { Answer, Verdict } from './answer.js';
 import { Best, BestAsText } from './best.js';
 import { Empty } from './parts.js';
 
@@ -20,7 +21,8 @@ export function Overview({ detail: run, query }) {
   const places = run.tables.find(table => ['choices', 'widths'].includes(table.name));
   return html`
     <${Progress} ...${{ run, unfinished }} />
-    <${KeyNumbers} ...${{ run, timeline }} />
+    ${run.answer ? html`<${Answer} ...${run.answer} />` : html`<${KeyNumbers} ...${{ run, timeline }} />`}
+    ${!run.answer && !run.by_program && html`<${Verdict} run=${run} />`}
     <${Warnings} warnings=${run.notes.filter(note => note.kind === 'bad')} />
     <div class="panels">
       <${Best} ...${{ run, caption, caution, places }} training=${timeline?.training} />
@@ -144,7 +146,7 @@ export function Curves({ run, ofWeights, ofController, height }) {
   const controller = !run.has_controller || !ofController ? [] : [
     ...(name === 'reward' || run.by_program || !said.reward_note ? [] : [['Reward', said.reward_note + ' The reward baseline is its moving average.',
       line('mean_reward', 'mean', own), line('baseline', 'reward baseline', 'soft', { symbol: 'rect' })]]),
-    ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
+    ['Entropy', 'How undecided the controller is, in nats. At the dashed line, it samples at random. The lower, the stronger are its preferences.',
       line('mean_entropy', 'entropy', own), level(run.max_entropy, 'random choices')],
     ['Reconstruction loss',
       'How badly the controller recalls stored architectures, in nats per decision. Lower is better.',

@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { count } from './format.js';
 import { axis, Chart, colour } from './chart.js';
-import { changed } from './route.js';
+import { choose } from './route.js';
 import { valueText, words } from './objective.js';
 import { decisionScale, shortened } from './scales.js';
 import { bestFirst, objectiveScale, selection, subject } from './trials.js';
@@ -72,6 +72,6 @@ export function Parallel({ detail, query, answer }) {
   return html`
     <${Chart} key=${scales.map(scale => scale.name).join()} title="Architectures as lines" wide canvas height=${380}
       ...${{ draw, rows, note }} minWidth=${(detail.has_drawings ? 48 : 110) * Math.min(100, scales.length) + 60}
-      open=${item => { location.hash = changed({ line: item.data.line }); }}
+      open=${item => choose({ line: item.data.line })}
       description=${`${lines.length} lines. The ${objective.name} goes from ${best} to ${worst}.`} />`;
 }

@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { axis, Chart, colour, tip, tooltip } from './chart.js';
 import { count } from './format.js';
-import { changed } from './route.js';
+import { changed, visit } from './route.js';
 
 const CROSS = 'path://M2,0L5,3L8,0L10,2L7,5L10,8L8,10L5,7L2,10L0,8L3,5L0,2z';
 const MANY = 600; // from this number of points on, they are small and drawn in one pass
@@ -60,7 +60,7 @@ export function Plot({ x, y, series, height = 300, legend = true, inside = () =>
   const open = item => {
     const one = filled[item.seriesIndex];
     const [, , { line }] = one.points[item.dataIndex ?? 0];
-    location.hash = one.link?.(line) ?? changed({ line });
+    visit(one.link?.(line) ?? changed({ line }));
   };
   const rows = () => [[ofTrials ? 'trial' : 'model', 'series', plain(x), plain(y)], ...placed.flatMap(one =>
     one.points.map(([a, b, { step }]) => [step, one.name, x.text === y.text ? a : x.text(a), b]))];

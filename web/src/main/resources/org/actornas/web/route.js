@@ -23,6 +23,20 @@ export function changed(changes) {
   return address(path, { ...parameters, ...changes });
 }
 
+/* Goes to an address. Only another view gets a new entry in the browser's history. */
+export function visit(target) {
+  const view = hash => hash.split('?')[0];
+  if (view(target) === view(location.hash)) location.replace(target);
+  else location.hash = target;
+}
+
+document.addEventListener('click', event => {
+  const link = event.target.closest('a[href^="#/"]');
+  if (!link || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  event.preventDefault();
+  visit(link.getAttribute('href'));
+});
+
 /* Goes to the changed address, without a new entry in the browser's history. */
 export function choose(changes) {
   location.replace(changed(changes));

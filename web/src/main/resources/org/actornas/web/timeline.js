@@ -11,17 +11,21 @@ const MINIBATCHES = { name: 'minibatches', text: count };
 const GRID = { left: 6, right: 24, top: 16, bottom: 24, containLabel: true };
 
 /* run: the answer of api/run; timeline: that of api/timeline */
-export function TrainingCurves({ run, timeline: { losses, finalists } }) {
+export function TrainingCurves({ run, timeline: { losses, finalists, baseline_minibatches: own } }) {
   const first = Math.min(...finalists.filter(one => !isBaseline(one.name)).map(one => one.points[0]?.[0] ?? Infinity));
   // a baseline model first takes a few steps that only show its speed
   const isTiming = one => isBaseline(one.name) && one.points.at(-1)[0] < first && first < Infinity;
   const tests = finalists.filter(one => one.points.length > 0 && !isTiming(one));
   const tested = leaders(tests, run.objective.goal);
   const leading = leaders(losses, 'min').map((name, i) => tested[i] ?? name);
+  const { baseline_note: baseline, paced_note: paced } = leading[1] ? words(run) : {};
+  const x = paced ? { ...MINIBATCHES, name: 'minibatches of the chosen model' } : MINIBATCHES;
+  const note = ['The mean since the previous point. It should fall.', baseline,
+    paced && `${paced}${own ? `, in which it took ${count(own)} minibatches` : ''}.`];
   return html`
-    ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(run, losses, leading)} x=${MINIBATCHES} y="loss"
-      note=${`The mean since the previous point. It should fall. ${(leading[1] && words(run).baseline_note) ?? ''}`} />`}
-    ${tests.length > 0 && html`<${Validation} ...${styled(run, tests, leading)} run=${run} />`}`;
+    ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(run, losses, leading)} x=${x} y="loss"
+      note=${note.filter(Boolean).join(' ')} />`}
+    ${tests.length > 0 && html`<${Validation} ...${styled(run, tests, leading)} run=${run} x=${x} />`}`;
 }
 
 /* Whether the final stage of a run has begun and not ended. */
@@ -66,13 +70,14 @@ function styled(run, curves, [leader, baseline]) {
 }
 
 /* If the last test reads other data than the interim ones, no line leads to it. */
-function Validation({ lines, looks, run }) {
-  const { interim_note: interim } = words(run);
+function Validation({ lines, looks, run, x }) {
+  const { interim_note: interim, best_weights_note: ofBest } = words(run);
   const ended = interim && run.best?.stage === 'finals' && !run.best.result.stopped ? lines.filter(one => one.colour !== 'soft') : [];
   const tests = ended.map(one => ({ ...one, name: `${one.name}, last test`, symbol: 'rect', points: one.points.slice(-1) }));
   const curves = lines.map(one => ended.includes(one) ? { ...one, points: one.points.slice(0, -1) } : one);
-  const note = [better(run.objective), run.has_finalists && 'A curve ends when its model is dropped.', interim];
-  return html`<${Course} title=${`Validation ${run.objective.name}`} note=${note.filter(Boolean).join(' ')} x=${MINIBATCHES} y=${run.objective.name}
+  const note = [better(run.objective), run.has_finalists && 'A curve ends when its model is dropped.', interim, ofBest];
+  const title = ofBest ? `Best validation ${run.objective.name} so far` : `Validation ${run.objective.name}`;
+  return html`<${Course} title=${title} stairs=${Boolean(ofBest)} note=${note.filter(Boolean).join(' ')} x=${x} y=${run.objective.name}
     lines=${[...curves.filter(one => one.points.length > 0), ...tests]} looks=${[...looks, ...tests]} />`;
 }
 
@@ -90,7 +95,7 @@ export function Nodes({ nodes, unit, changes }) {
 }
 
 /* lines: [{name, colour, symbol, points}]; looks: the entries of the legend; marks: vertical lines, as ECharts takes them */
-function Course({ lines, looks, x, y, marks = [], fromZero, ...figure }) {
+function Course({ lines, looks, x, y, marks = [], fromZero, stairs, ...figure }) {
   const last = Math.max(...marks.map(mark => mark.xAxis), ...lines.map(line => line.points.at(-1)[0]));
   const markLine = {
     symbol: 'none', data: marks, label: { position: 'insideEndBottom', color: colour('soft'), fontSize: 11 }
@@ -105,7 +110,7 @@ function Course({ lines, looks, x, y, marks = [], fromZero, ...figure }) {
     }),
     yAxis: axis({ type: 'value', scale: !fromZero, splitNumber: 4, axisLine: { show: false } }),
     series: lines.map((line, i) => ({
-      type: 'line', name: line.name, data: line.points, color: colour(line.colour), symbol: line.symbol, symbolSize: 6,
+      type: 'line', name: line.name, data: line.points, color: colour(line.colour), symbol: line.symbol, symbolSize: 6, step: stairs && 'end',
       showSymbol: line.points.length <= 40, z: line.colour === 'soft' ? 1 : 2, zlevel: 0,
       lineStyle: { width: line.colour === 'soft' ? 1 : 2 }, ...i === 0 && { markLine }
     }))

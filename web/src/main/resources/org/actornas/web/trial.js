@@ -20,7 +20,8 @@ export function TrialFacts({ detail, trial }) {
     return value === null || value < (min ?? -Infinity) || value > (max ?? Infinity);
   });
   const facts = [
-    ['state', trial.invalid ? 'invalid combination' : STATES[trial.state].name],
+    ['state', trial.invalid ? 'invalid combination'
+      : trial.stage === 'finals' && trial.state === 'stopped' ? 'interim test' : STATES[trial.state].name],
     ...trial.confirms ? [['purpose', 'confirmation']] : [],
     ...detail.has_candidates ? [['weights', isShared(trial) ? 'shared' : 'its own']] : [],
     ...trial.started ? [['duration', trialTime(trial.seconds)]] : [],

@@ -127,6 +127,13 @@ public final class Browser implements AutoCloseable {
     driver.switchTo().alert().accept();
   }
 
+  /** Cancels the page's confirmation dialog, and returns its question. */
+  public String dismiss() {
+    String question = driver.switchTo().alert().getText();
+    driver.switchTo().alert().dismiss();
+    return question;
+  }
+
   public void awaitRows(String selector, int count) {
     await()
         .atMost(PATIENCE)
@@ -141,7 +148,7 @@ public final class Browser implements AutoCloseable {
         .untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
   }
 
-  void awaitPart(String selector, String part) {
+  public void awaitPart(String selector, String part) {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()

@@ -40,6 +40,8 @@ class OverviewInBrowserTest {
     for (String run : List.of("cell-finished", "net-finished", "tune-finished")) {
       SmallRuns.copy(STORED.resolve("format-15/stored/" + run), folder.resolve(run));
     }
+    SmallRuns.copy(STORED.resolve("release-0.10.0/runs/command-finished"), folder.resolve("small"));
+    SmallRuns.copy(STORED.resolve("release-0.9.0/runs/command-finished"), folder.resolve("older"));
     server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
     browser = Browser.open();
     browser.setWidth(1280);
@@ -76,7 +78,8 @@ class OverviewInBrowserTest {
         "text-killed-shared",
         "cell-finished",
         "net-finished",
-        "tune-finished"
+        "tune-finished",
+        "small"
       })
   void the_first_screen_has_the_numbers_the_curve_and_the_picture(String run) {
     show(run, "overview");
@@ -115,6 +118,61 @@ class OverviewInBrowserTest {
           .doesNotContainPattern(
               "(?i)finals|finalist|best cell|winner|yardstick|trained on|candidate \\d");
     }
+  }
+
+  @Test
+  void a_shrink_begins_with_its_original_and_its_numbers_before_and_after() {
+    show("small", "overview");
+
+    browser.awaitTexts(".answer h2", "A smaller original");
+    assertThat(browser.texts(".answer dt")).startsWith("parameters", "FLOPs").endsWith("agreement");
+    assertThat(browser.find(".answer dd").getText()).matches("21\\.5k → 1\\d(\\.\\d)?k");
+    browser.awaitPart(".panels", "Best validation loss so far");
+  }
+
+  @Test
+  void the_layers_of_a_shrink_can_be_sorted() {
+    show("small", "overview");
+
+    browser.press("original");
+
+    browser.awaitTexts(".picture [aria-sort=ascending]", "original");
+    assertThat(
+            browser.findAll(".picture td:nth-of-type(1)").stream()
+                .map(cell -> Integer.valueOf(cell.getDomProperty("textContent")))
+                .toList())
+        .hasSizeGreaterThan(3)
+        .isSorted();
+  }
+
+  @Test
+  void runs_of_shrink_with_other_inputs_have_a_report_of_their_models() {
+    browser.show(server, "#/compare?run=small&run=older");
+    browser.awaitPart(".controls", "Open the report");
+
+    browser.awaitTab(browser.link("Open the report"), "Smaller models");
+  }
+
+  @Test
+  void a_finished_search_has_a_verdict_on_its_controller_and_a_link_to_its_report() {
+    show("text-finished", "overview");
+
+    browser.awaitPart(".verdict", "The controller has");
+    assertThat(browser.find(".tabs a[href^='api/report']").getDomAttribute("href"))
+        .isEqualTo("api/report?run=text-finished");
+  }
+
+  @Test
+  void an_opened_trial_adds_no_step_to_the_history() {
+    show("tune-finished", "architectures");
+    String steps = browser.evaluate("return history.length");
+
+    browser.find("tr.link a").click();
+    browser.awaitRows("dialog", 1);
+    browser.press("Close");
+    browser.awaitRows("dialog", 0);
+
+    assertThat(browser.evaluate("return history.length")).isEqualTo(steps);
   }
 
   @Test

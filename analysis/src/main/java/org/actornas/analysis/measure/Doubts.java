@@ -26,7 +26,7 @@ public final class Doubts {
   /**
    * A controller is nearly untrained if its entropy exceeds this fraction of the maximum entropy.
    */
-  private static final double NEARLY_RANDOM = 0.98;
+  static final double NEARLY_RANDOM = 0.98;
 
   /** The minimum number of candidates needed to diagnose a collapsed policy. */
   private static final int ENOUGH = 5;

@@ -223,16 +223,7 @@ final class Verdict {
                     states.size(),
                     count(states, state -> state.conditioning() == Conditioning.STATE_ONLY),
                     count(states, state -> state.conditioning() == Conditioning.NOTHING))
-            : switch (states.get(0).conditioning()) {
-              case NOTHING ->
-                  "neither the controller's decisions nor its state depend on its earlier choices";
-              case STATE_ONLY ->
-                  "the controller's state depends on its earlier choices, but its decisions hardly do";
-              case EARLIER_CHOICES -> "the controller's decisions depend on its earlier choices";
-              case UNKNOWN ->
-                  terms.say(
-                      "there are too few distinct {nouns} or finite numbers to say whether the controller's decisions depend on its earlier choices");
-            };
+            : ControllerVerdict.memory(terms, states.get(0));
     return "%s: %s (collapse index %s, dependence %s)."
         .formatted(
             label,

@@ -122,8 +122,8 @@ final class Page {
     html.append(
         """
         </main>
-        <footer><p>The folder <code>figures/</code> beside this page has all figures as PNG, SVG, PDF and \
-        CSV, and all tables as CSV. The strategies and measures follow Adam and Lorraine, “Understanding Neural \
+        <footer><p><span class="files">The folder <code>figures/</code> beside this page has all figures as PNG, SVG, PDF and \
+        CSV, and all tables as CSV.</span> The strategies and measures follow Adam and Lorraine, “Understanding Neural \
         Architecture Search Techniques”, arXiv 1904.00438. Charts: Apache ECharts (Apache-2.0).</p>\
         </footer>
         """);

@@ -262,11 +262,6 @@
     });
   }
 
-  // nas web serves the page without its files
-  if (location.pathname.endsWith('/api/report')) {
-    document.querySelectorAll('.files').forEach(function (links) { links.remove(); });
-  }
-
   let drawn = 0;
   document.querySelectorAll('.chart').forEach(function (element) {
     const figure = JSON.parse(element.querySelector('script').textContent);

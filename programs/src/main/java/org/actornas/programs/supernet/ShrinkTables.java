@@ -37,7 +37,13 @@ final class ShrinkTables {
     }
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
     ResultTable numbers =
-        numbers(models, wanted(models) + returned(models) + SupernetWinner.keptWeights(finals))
+        numbers(
+                models,
+                faults(models)
+                    + named(models)
+                    + wanted(models)
+                    + returned(models)
+                    + SupernetWinner.keptWeights(finals))
             .with(qualityByCost(models));
     ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
     return Stream.of(
@@ -62,6 +68,20 @@ final class ShrinkTables {
                     one.caption(),
                     one.head(),
                     one.rows()));
+  }
+
+  private static String faults(List<Model> models) {
+    return models.stream()
+        .flatMap(model -> model.quality().stream())
+        .map(SmallerModelFiles.Quality::fault)
+        .filter(fault -> !fault.isEmpty())
+        .map(fault -> fault + " ")
+        .collect(Collectors.joining());
+  }
+
+  private static String named(List<Model> models) {
+    String name = models.getFirst().layers().original().name();
+    return name.isEmpty() ? "" : "The original is %s. ".formatted(name);
   }
 
   /** Of the sizes that a goal of quality has trained, only the chosen one is measured again. */
@@ -224,7 +244,7 @@ final class ShrinkTables {
         .withBars();
   }
 
-  private static String title(Model model) {
+  static String title(Model model) {
     return within(model.layers().bounds(), model.entrant());
   }
 

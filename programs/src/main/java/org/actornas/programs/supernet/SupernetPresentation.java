@@ -22,6 +22,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunAnswer;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
@@ -68,6 +69,11 @@ public final class SupernetPresentation implements Presentation {
       case SEARCH_MODEL -> ChoiceTables.read(run, wishes.bounds());
       case NONE -> List.of();
     };
+  }
+
+  @Override
+  public Optional<RunAnswer> answer(Path run) throws IOException {
+    return caller == Caller.SHRINK ? ShrinkAnswer.read(run) : Optional.empty();
   }
 
   @Override
@@ -311,6 +317,14 @@ public final class SupernetPresentation implements Presentation {
     if (caller == Caller.SEARCH_MODEL) {
       page.put("baseline_note", "The baseline model is your design.");
     }
+    if (caller == Caller.SHRINK) {
+      page.put(
+          "choices_note",
+          "The decisions width.* are factors. The widths then grow or shrink together until the model fills its bound.");
+    }
+    page.put(
+        "best_weights_note",
+        "A model keeps its best weights, so a worse validation leaves its curve flat.");
     page.put("candidates_note", "The final candidates, %s.".formatted(words.shared()));
     page.put("curves_title", "Trials " + words.shared());
     page.put(

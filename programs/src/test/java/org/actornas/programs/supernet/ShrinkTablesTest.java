@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
+import org.actornas.runs.RunAnswer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,39 @@ class ShrinkTablesTest {
            "minibatches": 62, "leader": 0.85},
           {"name": "", "bracket": 0, "folder": "best", "numbers": {"loss": 0.6, "test_loss": 0.8, "flops_share": 0.46}}]}
         """);
+  }
+
+  @Test
+  void the_answer_has_the_size_the_speed_and_the_score_before_and_after() throws IOException {
+    write("best/layers.json", layers(1.534e6, 77_800, 96));
+    write(
+        "best/front-2/layers.json",
+        layers(825e3, 499_800, 0)
+            .replace("\"original\": {", "\"original\": {\"name\": \"a/bert\", "));
+    write("best/front-2/latency.json", "{\"rows\": 8, \"original_ms\": 10.0, \"ms\": 4.0}");
+    write(
+        "best/front-2/quality.json",
+        """
+        {"original": {"distance": 0, "agreement": 1, "test_accuracy": 0.91},
+         "numbers": {"loss": 0.1, "distance": 0.1, "agreement": 0.95, "test_accuracy": 0.89},
+         "intervals": {"agreement": [0.93, 0.97]}, "fault": "It misses its goal.",
+         "tables": [{"name": "quality", "title": "", "caption": "Of 200 rows.", "head": [], "rows": []},
+                    {"name": "by-class", "title": "", "caption": "", "head": [], "rows": [], "summary": "It keeps 80%."}]}
+        """);
+
+    RunAnswer answer = ShrinkAnswer.read(run).orElseThrow();
+
+    assertThat(answer.title()).isEqualTo("A smaller a/bert, within 0.25");
+    assertThat(answer.fault()).isEqualTo("It misses its goal.");
+    assertThat(ShrinkTables.read(run).getFirst().caption()).startsWith(answer.fault());
+    assertThat(answer.changes())
+        .containsExactly(
+            new RunAnswer.Change("parameters", "1M", "500k", "50 % of the original's"),
+            new RunAnswer.Change("FLOPs", "3.3M", "825k", "25 % of the original's"),
+            new RunAnswer.Change("ms for a batch of 8", "10", "4", "2.5 times as fast"),
+            new RunAnswer.Change("test accuracy", "0.9100", "0.8900", ""),
+            new RunAnswer.Change("agreement", "1", "0.9500", "0.9300 to 0.9700"));
+    assertThat(answer.sentences()).containsExactly("It keeps 80%.", "Of 200 rows.");
   }
 
   @Test

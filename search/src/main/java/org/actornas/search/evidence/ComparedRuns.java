@@ -30,6 +30,9 @@ import org.actornas.search.config.StrategyReference;
 
 /** Reads the runs of one report and checks that they can be compared. */
 final class ComparedRuns {
+  /** The most characters of a differing value that a message quotes. */
+  private static final int LONGEST_SHOWN = 300;
+
   private ComparedRuns() {}
 
   /**
@@ -201,9 +204,13 @@ final class ComparedRuns {
       throws IncomparableRunsException {
     for (int i = 1; i < runs.size(); i++) {
       if (!values.get(i).equals(values.get(0))) {
+        String which =
+            Math.max(values.get(0).length(), values.get(i).length()) > LONGEST_SHOWN
+                ? "%s and %s".formatted(runs.get(0), runs.get(i))
+                : "%s has %s, %s has %s"
+                    .formatted(runs.get(0), values.get(0), runs.get(i), values.get(i));
         throw new IncomparableRunsException(
-            "runs with different %s can't be compared: %s has %s, %s has %s"
-                .formatted(what, runs.get(0), values.get(0), runs.get(i), values.get(i)));
+            "runs with different %s can't be compared: %s".formatted(what, which));
       }
     }
   }

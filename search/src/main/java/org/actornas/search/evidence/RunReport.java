@@ -50,7 +50,12 @@ public record RunReport(Path page, String summary, List<ResultTable> tables, Lis
         || given.stream().anyMatch(one -> all.contains(one) && !runs.contains(one))) {
       return ModelsReport.write(directory, all, plans);
     }
-    List<RunEvidence> evidence = ComparedRuns.read(runs, plans, new EvidenceReader(warnings));
+    List<RunEvidence> evidence;
+    try {
+      evidence = ComparedRuns.read(runs, plans, new EvidenceReader(warnings));
+    } catch (IncomparableRunsException differing) {
+      return AnswersReport.write(directory, runs, plans).orElseThrow(() -> differing);
+    }
     List<String> against = new ArrayList<>();
     for (String text : settings.against()) {
       against.add(ComparedRuns.row(evidence, text));

@@ -427,7 +427,7 @@ public record RunDirectory(String id, Path path) {
     if (!Disk.list(path).isEmpty()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "a run named '%s' exists: %s. Choose another --run-id, or delete that run with nas rm. If it is unfinished, nas resume continues it."
+          "a run named '%s' exists: %s. Choose another name, or delete that run with nas rm. If it is unfinished, nas resume continues it."
               .formatted(id, path));
     }
   }

@@ -1,0 +1,16 @@
+package org.actornas.runs;
+
+import java.util.List;
+
+/**
+ * What a run has made of a model that the user had: a few numbers before and after, for display.
+ *
+ * @param fault says why the model should not be used; empty for a sound one
+ * @param sentences say what was lost, and what the numbers rest on
+ */
+public record RunAnswer(String title, String fault, List<Change> changes, List<String> sentences) {
+  /**
+   * @param remark a ratio or an interval; may be empty
+   */
+  public record Change(String name, String before, String after, String remark) {}
+}
