@@ -41,7 +41,7 @@
 
   <properties>
     <!-- the version of all modules. .ci/set-version changes it, with its copies in other files -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- every archive gets this timestamp, so that two builds of one commit give the same bytes -->

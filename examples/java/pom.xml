@@ -22,7 +22,7 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>actor-nas</artifactId>
-        <version>0.9.0</version>
+        <version>0.10.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -1,4 +1,4 @@
-"""Repeats the calls whose runs release 0.9.0 has stored."""
+"""Repeats the calls whose runs releases have stored."""
 
 import sys
 from pathlib import Path
@@ -25,3 +25,7 @@ class StoredReleaseTest(ReleaseCase):
             self.assert_finishes(Path("stored", name), sys.executable, "models.py", "choices", name)
 
         self.assertEqual(weights.read_bytes(), stored)
+
+
+class LatestReleaseTest(StoredReleaseTest):
+    RELEASE = "release-0.10.0"

@@ -1,4 +1,4 @@
-"""Opens the PyTorch models that release 0.9.0 has stored."""
+"""Opens the PyTorch models that releases have stored."""
 
 import sys
 
@@ -10,3 +10,7 @@ class StoredReleaseTest(ReleaseCase):
 
     def test_the_written_folder_computes_what_its_run_does(self):
         self.output(sys.executable, "same.py", "runs/command-finished", "small")
+
+
+class LatestReleaseTest(StoredReleaseTest):
+    RELEASE = "release-0.10.0"

@@ -71,7 +71,7 @@ class ManualTest {
       words += page.startsWith(DOCS) ? WORD.matcher(Files.readString(page)).results().count() : 0;
     }
 
-    assertThat(words).isBetween(1L, 68_000L);
+    assertThat(words).isBetween(1L, 65_000L);
   }
 
   @Test

@@ -17,7 +17,7 @@ final class TextArgument {
   @Parameters(
       paramLabel = "TEXT",
       arity = "0..1",
-      description = "Text file or folder of files. Short for --text TEXT .")
+      description = "Text file or folder of files. Short for --text TEXT.")
   private @Nullable String text;
 
   /** Checks the argument, if there is one, and adds it to the options of its command. */
