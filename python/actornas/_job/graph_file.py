@@ -35,6 +35,9 @@ def save(exported: Any, path: str) -> None:
     with warnings.catch_warnings(), _any_length():
         warnings.simplefilter("ignore")
         exported.example_inputs = None  # they are the user's data
+        for module in (one for one in exported.graph_module.modules() if isinstance(one, torch.fx.GraphModule)):
+            for node in module.graph.nodes:
+                node.meta.pop("stack_trace", None)  # it has paths of the user's machine
         torch.export.save(_movable(exported), path)
 
 
