@@ -115,7 +115,9 @@ export NAS_TLS=true NAS_TLS_AUTHORITY=$folder/certs/ca.crt
 export NAS_TLS_KEY=$folder/certs/node.key NAS_TLS_CERTIFICATE=$folder/certs/node.crt
 unset NAS_TOKEN
 
-CUDA_VISIBLE_DEVICES='' NAS_DEVICES='' NAS_WORKERS='' NAS_HOST=$host NAS_PORT=$port NAS_HTTP_PORT=$((port + 1)) NAS_WEIGHTS_PORT=0 \
+# The first variables are meant for the worker nodes.
+NAS_DEVICES='' NAS_WORKERS='' NAS_LEAVE_WHEN_IDLE='' NAS_ALLOW_PROGRAMS='' NAS_CORPUS='' \
+  CUDA_VISIBLE_DEVICES='' NAS_HOST=$host NAS_PORT=$port NAS_HTTP_PORT=$((port + 1)) NAS_WEIGHTS_PORT=0 \
   "$nas" node --config "$NAS_HOME/conf/core.conf" &
 core=$!
 trap end_core_node EXIT

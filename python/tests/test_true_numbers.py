@@ -4,6 +4,7 @@ import copy
 import dataclasses
 import json
 import math
+import os
 import statistics
 import tempfile
 import unittest
@@ -13,7 +14,7 @@ from unittest import mock
 import actornas
 import drawn_calls
 import torch
-from actornas._job import reference
+from actornas._job import graph_file, reference
 from actornas._job.measuring import Measurement
 from actornas._job.order_check import check_order
 from actornas._job.row_order import RowOrder
@@ -285,6 +286,13 @@ class ReferenceTest(unittest.TestCase):
 
         with mock.patch.object(reference, "seed_all", lambda seed: torch.manual_seed(seed + 99)):
             self.assertEqual(self.said(self.model), "")
+
+    def test_a_graph_has_no_path_of_this_machine(self):
+        file = self.folder / "model.pt2"
+
+        graph_file.write(self.model, (self.ids,), {}, None, str(file))
+
+        self.assertNotIn(os.fsencode(os.path.dirname(torch.__file__)), file.read_bytes())
 
     def test_the_layers_are_checked_if_loss_does_not_call_the_model_and_no_row_is_stored(self):
         reference.write(self.folder, self.model, lambda own: own.head(own.words(self.ids)))

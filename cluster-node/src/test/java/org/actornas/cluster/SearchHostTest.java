@@ -208,6 +208,18 @@ class SearchHostTest {
     host.tell(new HostProtocol.Submit("program", program, -1, 1, "ada", answers.ref()));
     answers.receiveMessage(PATIENCE);
 
+    assertThat(overview(host).searches().get(1).message())
+        .as("after a restart, the nodes are only reconnecting")
+        .doesNotContain("allow-programs");
+    host.tell(
+        new HostProtocol.Enlist(
+            new NodeDescription("a", "a:1", List.of("cpu"), false, 0),
+            "",
+            0,
+            "",
+            Optional.empty(),
+            kit.<NodeProtocol>createTestProbe().ref(),
+            ""));
     assertThat(overview(host).searches().get(1).message()).contains("cluster.allow-programs");
   }
 

@@ -10,6 +10,8 @@ import java.util.List;
  */
 public record RunAnswer(String title, String fault, List<Change> changes, List<String> sentences) {
   /**
+   * One number of the original and of the result.
+   *
    * @param remark a ratio or an interval; may be empty
    */
   public record Change(String name, String before, String after, String remark) {}

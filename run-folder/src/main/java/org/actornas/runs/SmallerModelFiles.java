@@ -43,6 +43,8 @@ public final class SmallerModelFiles {
   }
 
   /**
+   * The model that was shrunk.
+   *
    * @param name empty if the file has none
    */
   public record Original(String name, Map<String, Double> numbers) {
@@ -73,6 +75,8 @@ public final class SmallerModelFiles {
   }
 
   /**
+   * A table of a model's quality.
+   *
    * @param summary says what the model has lost most; may be empty
    */
   public record Table(

@@ -1,6 +1,5 @@
 /* The tables of a run's trained models. */
-import { html } from './preact.js';
-import { route } from './route.js';
+import { html, useState } from './preact.js';
 import { Heading, Headings } from './parts.js';
 import { Plot } from './plot.js';
 import { linear, valueScale } from './scales.js';
@@ -27,22 +26,20 @@ function ModelTable({ chosen, charts = [], known, ...table }) {
     </details>`;
 }
 
-/* The rows of a table with bars, in the order that the address names. Other columns than the first two are sorted by
-   the share that they keep. */
+/* The rows of a table with bars, by a column. Those after the original's are sorted by the share that they keep. */
 function sorted(rows, column, order) {
   const key = row => column === 1 ? Number(row[1]) : row[column] / row[1] || 0;
-  const ascending = column > 0 && column < rows[0]?.length ? rows.toSorted((one, other) => key(one) - key(other)) : rows;
+  const ascending = column > 0 ? rows.toSorted((one, other) => key(one) - key(other)) : rows;
   return order === 'desc' ? ascending.toReversed() : ascending;
 }
 
 /* bars: whether each number is drawn as a share of the first in its row. Such a table can be sorted. */
 export function Table({ title, numbers, caption, head, rows: given, bars }) {
-  const { query } = route();
-  const [sort, order] = [query.get('sort') ?? '0', query.get('order') ?? 'asc'];
-  const rows = bars ? sorted(given, Number(sort), order) : given;
+  const [{ sort, order }, use] = useState({ sort: 0, order: 'asc' });
+  const rows = bars ? sorted(given, sort, order) : given;
   return html`
     <div class="scroll" tabindex="0" role="region" aria-label=${title}><table>
-      ${bars ? html`<thead><tr>${head.map((label, i) => html`<${Heading} name=${String(i)} text ...${{ label, sort, order }} />`)}</tr></thead>`
+      ${bars ? html`<thead><tr>${head.map((label, i) => html`<${Heading} name=${i} text ...${{ label, sort, order, use }} />`)}</tr></thead>`
         : html`<${Headings} labels=${head} numbers=${numbers} />`}
       <tbody>${rows.map(row => html`
         <tr><th scope="row" class="text">${row[0]}</th>

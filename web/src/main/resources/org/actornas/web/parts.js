@@ -27,14 +27,14 @@ export function Headings({ labels, numbers = [] }) {
 }
 
 /* A column heading that sorts the table on a click. The address contains the order: ?sort=NAME&order=asc
-   falling: whether the column's values fall in the order "asc" */
-export function Heading({ name, label, sort, order, first = 'asc', falling = false, text }) {
+   falling: whether the column's values fall in the order "asc"; use: receives {sort, order} in place of the address */
+export function Heading({ name, label, sort, order, first = 'asc', falling = false, text, use = choose }) {
   const sorted = sort === name;
   const next = sorted ? (order === 'asc' ? 'desc' : 'asc') : first;
   return html`
     <th scope="col" class=${text ? 'text' : ''}
       aria-sort=${sorted ? ((order === 'asc') !== falling ? 'ascending' : 'descending') : 'none'}>
-      <button onClick=${() => choose({ sort: name, order: next })}>${label}</button>
+      <button onClick=${() => use({ sort: name, order: next })}>${label}</button>
     </th>`;
 }
 

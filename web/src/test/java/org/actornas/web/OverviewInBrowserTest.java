@@ -41,7 +41,8 @@ class OverviewInBrowserTest {
       SmallRuns.copy(STORED.resolve("format-15/stored/" + run), folder.resolve(run));
     }
     SmallRuns.copy(STORED.resolve("release-0.10.0/runs/command-finished"), folder.resolve("small"));
-    SmallRuns.copy(STORED.resolve("release-0.9.0/runs/command-finished"), folder.resolve("older"));
+    SmallRuns.copy(
+        STORED.resolve("format-15-parts/stored/shrink-finished"), folder.resolve("older"));
     server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
     browser = Browser.open();
     browser.setWidth(1280);
@@ -78,8 +79,7 @@ class OverviewInBrowserTest {
         "text-killed-shared",
         "cell-finished",
         "net-finished",
-        "tune-finished",
-        "small"
+        "tune-finished"
       })
   void the_first_screen_has_the_numbers_the_curve_and_the_picture(String run) {
     show(run, "overview");
@@ -124,6 +124,7 @@ class OverviewInBrowserTest {
   void a_shrink_begins_with_its_original_and_its_numbers_before_and_after() {
     show("small", "overview");
 
+    assertThat(List.of(".answer", ".results + * .chart")).allMatch(browser::isInSight);
     browser.awaitTexts(".answer h2", "A smaller original");
     assertThat(browser.texts(".answer dt")).startsWith("parameters", "FLOPs").endsWith("agreement");
     assertThat(browser.find(".answer dd").getText()).matches("21\\.5k → 1\\d(\\.\\d)?k");

@@ -547,7 +547,8 @@ class ControllerCoreTest {
     for (int candidate = 0; candidate < 3; candidate++) {
       worker.ask();
       worker.answer(
-          worker.lease(), new Outcome.Evaluated(List.of(Report.rejection("It is too deep")), 0, 1));
+          worker.lease(),
+          new Outcome.Evaluated(List.of(Report.failed("It is too deep").asInvalid()), 0, 1));
     }
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())

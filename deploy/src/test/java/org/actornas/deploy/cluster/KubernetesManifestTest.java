@@ -16,12 +16,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.NodeVariables;
 import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the example manifests are self-consistent and match the node configuration. */
 class KubernetesManifestTest {
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\?(NAS_[A-Z_]+)}");
   private static final String POLICY = "kubernetes-network-policy.yaml";
   private static final Path RESOURCES = Path.of("..", "cluster-node", "src", "main", "resources");
 
@@ -122,7 +119,6 @@ class KubernetesManifestTest {
         .isEqualTo("YOUR-REGISTRY/actor-nas-pytorch:VERSION");
     assertThat(worker.variable("NAS_ALLOW_PROGRAMS").orElseThrow().path("value").asText())
         .isEqualTo("true");
-    assertThat(variables(file(worker))).contains("NAS_ALLOW_PROGRAMS");
     assertThat(map(worker.container().at("/resources/limits")))
         .containsEntry("nvidia.com/gpu", "1");
     assertThat(map(worker.container().at("/resources/requests")))
@@ -220,7 +216,7 @@ class KubernetesManifestTest {
       assertThat(pods.variables())
           .filteredOn(
               name -> !List.of("NAS_JAVA_OPTS", "NAS_TOKEN", "REQUESTED_CPUS").contains(name))
-          .isSubsetOf(variables(file(pods)));
+          .isSubsetOf(NodeVariables.KEYS.keySet());
     }
   }
 
@@ -285,14 +281,6 @@ class KubernetesManifestTest {
             .findFirst()
             .orElseThrow();
     return KubernetesManifest.EXAMPLES.resolve(file);
-  }
-
-  private static Set<String> variables(Path file) throws IOException {
-    return VARIABLE
-        .matcher(Files.readString(file))
-        .results()
-        .map((MatchResult match) -> match.group(1))
-        .collect(Collectors.toSet());
   }
 
   @ParameterizedTest

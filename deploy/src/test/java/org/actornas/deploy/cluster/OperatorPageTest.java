@@ -34,7 +34,7 @@ class OperatorPageTest {
       nas.run.strategy = random
       nas.budget.time = 1h
       nas.search-space.decisions = [{ name = width, min = 1, max = 100000 }]
-      nas.evaluation { kind = command, command = [sh, -c, "sleep 0.2; echo loss={width}"] }
+      nas.evaluation { kind = command, command = [sh, -c, "sleep 0.2; echo '{ \\"loss\\": {width} }'"] }
       """;
 
   @RegisterExtension private final TestCluster cluster = new TestCluster();
@@ -84,7 +84,7 @@ class OperatorPageTest {
     browser.awaitRows("dialog", 0);
     Path folder = cluster.folder().resolve("runs").resolve(run);
     await("the node runs the program")
-        .atMost(Duration.ofMinutes(2))
+        .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .until(() -> browser.find(".figures").getText().matches("(?s).*best loss\\n\\d.*"));
 

@@ -33,6 +33,12 @@ final class ShrinkAnswer {
     List<Model> models = SmallerModelFiles.read(run);
     return Stream.concat(models.stream().filter(one -> one.quality().isPresent()), models.stream())
         .findFirst()
+        // With a goal of quality, only the caller knows which of the sizes it has returned.
+        .filter(
+            model ->
+                model.quality().isPresent()
+                    || models.size() == 1
+                    || model.layers().atLeast().isEmpty())
         .map(model -> of(model, models.size() > 1));
   }
 
@@ -44,7 +50,10 @@ final class ShrinkAnswer {
     cost("FLOPs", original, FLOPS, model.layers().flops()).ifPresent(changes::add);
     model.latency().map(ShrinkAnswer::speed).ifPresent(changes::add);
     Map<String, Double> numbers = model.numbers();
-    List<String> known = numbers.keySet().stream().filter(original::containsKey).toList();
+    List<String> known =
+        Stream.concat(model.layers().atLeast().keySet().stream(), numbers.keySet().stream())
+            .filter(name -> numbers.containsKey(name) && original.containsKey(name))
+            .toList();
     Stream.concat(
             ownScore(known, numbers).stream(), CLOSENESS.stream().filter(known::contains).limit(1))
         .map(

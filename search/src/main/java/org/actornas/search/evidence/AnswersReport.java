@@ -16,7 +16,7 @@ import org.actornas.runs.UnreadableRunException;
 /** The report on runs that have each shrunk a model, but whose searches cannot be compared. */
 final class AnswersReport {
   private static final String CAPTION =
-      "The runs differ in their models, data or bounds. Each was measured on its own rows and its own machine.";
+      "The runs differ in their models, data or bounds. Each was measured on its own rows and its own machine. Of a run with several bounds, this is the model of the largest.";
   private static final List<String> HEAD =
       List.of("run", "model", "number", "original", "smaller", "remark");
 
