@@ -290,7 +290,7 @@ class ReferenceTest(unittest.TestCase):
     def test_a_graph_has_no_path_of_this_machine(self):
         file = self.folder / "model.pt2"
 
-        graph_file.write(self.model, (self.ids,), {}, None, str(file))
+        graph_file.write(self.model.words, (self.ids,), {}, None, str(file))
 
         self.assertNotIn(os.fsencode(os.path.dirname(torch.__file__)), file.read_bytes())
 
