@@ -1008,9 +1008,10 @@ components:
         answer:
           type: [object, "null"]
           description: the numbers of a finished shrink before and after, for display; null for any other run
-          required: [title, fault, changes, sentences]
+          required: [title, folder, fault, changes, sentences]
           properties:
             title: {type: string}
+            folder: {type: string, description: that of the model within the run}
             fault: {type: string, description: why the model should not be used; empty for a sound one}
             changes:
               type: array

@@ -220,7 +220,7 @@ def require_time(original: Original) -> None:
     raise ConfigurationError(
         f"time is {request.seconds:g} s, which is too short for this model and these data on this machine. "
         f'The shortest useful training needs time="{least}s". For a good model, pass about "{3 * least}s". '
-        "If other programs use the processor, end them first."
+        "If other programs use the processor, end them first, or set OMP_NUM_THREADS=1."
     )
 
 

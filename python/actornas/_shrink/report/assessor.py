@@ -172,13 +172,14 @@ class Assessor:
         given = request.data.get(self.examiner.main, request.data["train"])
         has_rows = request.by and None not in found.keys and isinstance(given, list)
         rows = [given[key] for key in found.keys] if has_rows else []
+        file = self._scoring.title if self._scoring else ""
+        score = f" {next(own.sentences('The model', file))}" if own.compared else ""
         tables = [
-            own.table(f"{self.rows(own)} The intervals have 95 %."),
+            own.table(f"{self.rows(own)}{score} The intervals have 95 %."),
             *(losses.with_labels(own.compared, request.fields.group) if own.compared else ()),
             *losses.without_labels(found, request.head.classes if request.head else (), rows, request.by),
         ]
         assessment.write(folder, own, numbers, usual, tables, model.fault)
-        file = self._scoring.title if self._scoring else ""
         sentences = " ".join(own.sentences(f"The model within {model.bound:g}", file))
         lost = " ".join(table.summary for table in tables if table.summary)
         return [text for text in (sentences, lost) if text]

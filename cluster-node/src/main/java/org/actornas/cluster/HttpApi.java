@@ -454,7 +454,11 @@ final class HttpApi extends AllDirectives {
    * user name.
    */
   private static String sender(HttpRequest request) {
-    String program = request.getHeader("User-Agent").map(HttpHeader::value).orElse("a program");
+    String program =
+        request
+            .getHeader("User-Agent")
+            .map(agent -> agent.value().startsWith("Mozilla/") ? "a browser" : agent.value())
+            .orElse("a program");
     return request
         .getAttribute(AttributeKeys.remoteAddress)
         .flatMap(RemoteAddress::getAddress)

@@ -5,10 +5,12 @@ import java.util.List;
 /**
  * What a run has made of a model that the user had: a few numbers before and after, for display.
  *
+ * @param folder that of the model, within the run
  * @param fault says why the model should not be used; empty for a sound one
  * @param sentences say what was lost, and what the numbers rest on
  */
-public record RunAnswer(String title, String fault, List<Change> changes, List<String> sentences) {
+public record RunAnswer(
+    String title, String folder, String fault, List<Change> changes, List<String> sentences) {
   /**
    * One number of the original and of the result.
    *

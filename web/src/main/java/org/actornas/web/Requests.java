@@ -20,7 +20,10 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.evidence.IncomparableRunsException;
 
-/** Runs request handlers that may block, and reports failures as JSON with a message. */
+/**
+ * Runs request handlers that may block, and reports failures as JSON with a message. A browser's
+ * tab gets the plain message.
+ */
 final class Requests extends AllDirectives {
   private final Executor blocking;
 
@@ -55,32 +58,41 @@ final class Requests extends AllDirectives {
   }
 
   Route response(Answer<HttpResponse> answer, Executor executor) {
-    return parameterMultiMap(
-        parameters ->
-            completeWithFuture(
-                CompletableFuture.supplyAsync(
-                    () -> answered(answer, new Parameters(parameters)), executor)));
+    return optionalHeaderValueByName(
+        "Accept",
+        accepted ->
+            parameterMultiMap(
+                parameters -> {
+                  boolean isTab = accepted.orElse("").startsWith("text/html");
+                  return completeWithFuture(
+                      CompletableFuture.supplyAsync(
+                          () -> answered(answer, new Parameters(parameters), isTab), executor));
+                }));
   }
 
-  private static HttpResponse answered(Answer<HttpResponse> answer, Parameters parameters) {
+  private static HttpResponse answered(
+      Answer<HttpResponse> answer, Parameters parameters, boolean isTab) {
     try {
       return answer.of(parameters);
     } catch (MissingException e) {
-      return failure(StatusCodes.NOT_FOUND, e);
+      return failure(StatusCodes.NOT_FOUND, e, isTab);
     } catch (UnreadableRunException
         | IncomparableRunsException
         | UnrepresentableArchitectureException e) {
-      return failure(StatusCodes.UNPROCESSABLE_CONTENT, e);
+      return failure(StatusCodes.UNPROCESSABLE_CONTENT, e, isTab);
     } catch (IllegalArgumentException e) {
-      return failure(StatusCodes.BAD_REQUEST, e);
+      return failure(StatusCodes.BAD_REQUEST, e, isTab);
     } catch (Exception e) {
-      return failure(StatusCodes.INTERNAL_SERVER_ERROR, e);
+      return failure(StatusCodes.INTERNAL_SERVER_ERROR, e, isTab);
     }
   }
 
-  private static HttpResponse failure(StatusCode status, Exception e) {
+  private static HttpResponse failure(StatusCode status, Exception e, boolean isTab) {
     String message = e instanceof IOException ? e.toString() : String.valueOf(e.getMessage());
-    return file("application/json", JsonText.write(Map.of("message", message))).withStatus(status);
+    return (isTab
+            ? file("text/plain; charset=UTF-8", message)
+            : file("application/json", JsonText.write(Map.of("message", message))))
+        .withStatus(status);
   }
 
   static HttpResponse file(String type, String content) {

@@ -3,7 +3,7 @@ import { html, useEffect, useRef } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count, counted } from './format.js';
-import { words } from './objective.js';
+import { returnsOther, words } from './objective.js';
 import { Choices, Picture, resultColumns, Text } from './architecture.js';
 import { Table } from './finals.js';
 import { Lines } from './chart.js';
@@ -25,7 +25,7 @@ export function ArchitectureDialog({ detail, line, decisions }) {
   const all = answer && !error?.status && answer.measurements;
   const trial = all && (all.find(one => one.line === Number(line)) ?? all.at(-1));
   const title = !trial ? 'Architecture' : trial.stage !== 'finals' ? `Trial ${trial.step}`
-    : !detail.has_finalists || (detail.trained && trial.line === detail.best?.line) ? 'Chosen model' : `Finalist ${trial.step}`;
+    : !detail.has_finalists || (detail.trained && !returnsOther(detail) && trial.line === detail.best?.line) ? 'Chosen model' : `Finalist ${trial.step}`;
   const widths = detail.answer && trial?.stage === 'finals' && trial.line === detail.best?.line
     && detail.tables.find(table => table.name === 'widths');
   return html`

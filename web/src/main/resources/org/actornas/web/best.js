@@ -3,10 +3,13 @@ import { html } from './preact.js';
 import { short } from './format.js';
 import { goalNames, Picture, Text } from './architecture.js';
 import { url, useAnswer } from './server.js';
+import { returnsOther } from './objective.js';
 import { changed } from './route.js';
 import { Table } from './finals.js';
 
-function title({ best, state, strategy, has_finalists: hasFinalists }) {
+function title(run) {
+  const { best, state, strategy, has_finalists: hasFinalists } = run;
+  if (returnsOther(run)) return 'Trained sizes';
   if (strategy === 'further-training') return 'Model';
   if (best.stage === 'finals') return hasFinalists && best.measured_on === 'interim' ? 'Leading finalist' : 'Chosen model';
   if (best.state === 'infeasible') return 'Closest architecture';
@@ -37,9 +40,10 @@ function Panel({ run, caption, caution, places }) {
   return html`
     <section class="panel best">
       <header><h2>${title(run)}</h2>
-        <a href=${changed({ line: best.line })}>${best.stage === 'finals' ? 'Details' : `Trial ${best.step}`}</a>
+        ${!returnsOther(run) && html`
+          <a href=${changed({ line: best.line })}>${best.stage === 'finals' ? 'Details' : `Trial ${best.step}`}</a>`}
         ${run.has_download && html`<a class="button" download href=${url('api/best', { run: run.run })}>
-          ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a>`}
+          ${run.answer ? 'Download best/' : run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a>`}
       </header>
       ${caption && html`<p class="soft">${caption}</p>`}
       <div class="picture" tabindex="0" role="region" aria-label=${title(run)}>

@@ -90,6 +90,11 @@ export function words(run) {
   };
 }
 
+/* Whether the run's best trial is not the model that it has returned. A goal of quality chooses a smaller one. */
+export function returnsOther({ answer }) {
+  return Boolean(answer) && answer.folder !== 'best';
+}
+
 /* The stage of a trial or the phase of a run, for people. */
 export function stageName(run, stage) {
   return { controller: 'search', derivation: 'final candidates', finals: run.has_finalists ? 'finals' : 'training' }[stage] ?? stage;

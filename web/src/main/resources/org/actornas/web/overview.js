@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { count, counted, duration } from './format.js';
 import { Lines, PANEL_HEIGHT } from './chart.js';
-import { stageName, trainingNumber, valueColumn, words } from './objective.js';
+import { returnsOther, stageName, trainingNumber, valueColumn, words } from './objective.js';
 import { url, useAnswer } from './server.js';
 import { LearningCurves, Trials } from './trials.js';
 import { Models } from './finals.js';
@@ -32,7 +32,7 @@ export function Overview({ detail: run, query }) {
         <${Notes} notes=${notes.filter(note => !placed.includes(note.code))} />
       </div>
       ${(run.by_program || timeline || error) && html`<${Charts} ...${{ run, query, timeline }} />`}
-      ${run.best && html`<${BestAsText} run=${run} />`}
+      ${run.best && !returnsOther(run) && html`<${BestAsText} run=${run} />`}
       <section class="panel facts"><h2>Facts</h2>
         <dl>${[...goalFacts(run), ...shownFacts(run)].map(([name, value]) => html`
           <dt>${name}</dt><dd>${name === 'program' ? wholeWords(value) : value}</dd>`)}</dl>

@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { axis, Chart, colour, PANEL_HEIGHT, tip, tooltip } from './chart.js';
 import { count, duration, short } from './format.js';
-import { better, words } from './objective.js';
+import { better, returnsOther, words } from './objective.js';
 import { Legend } from './plot.js';
 
 const COLOURS = ['blue', 'green', 'purple', 'red', 'gold'];
@@ -57,7 +57,7 @@ function leaders(curves, goal) {
 function styled(run, curves, [leader, baseline]) {
   const isAlone = !run.has_finalists && curves.filter(one => !isBaseline(one.name)).length === 1;
   // along a front, several finalists train to the end, and the leader need not be the chosen one
-  const isChosen = name => isAlone || (name === leader && run.trained && parseInt(name) === run.best?.step);
+  const isChosen = name => isAlone || (name === leader && run.trained && !returnsOther(run) && parseInt(name) === run.best?.step);
   const label = name => name === baseline ? 'baseline model' : isBaseline(name) ? name.replace('yardstick', 'baseline model')
     : run.strategy === 'further-training' ? 'model' : isChosen(name) ? 'chosen model' : `finalist ${name}`;
   const lines = curves.map(({ name, points }) => ({

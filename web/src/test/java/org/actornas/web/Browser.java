@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.logging.Level;
 import org.actornas.search.TestMachine;
+import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -84,17 +85,22 @@ public final class Browser implements AutoCloseable {
     return file;
   }
 
-  /** Clicks a link that opens another tab, waits for a part of its title, and closes the tab. */
-  void awaitTab(WebElement link, String title) {
+  /** Clicks a link that opens another tab, waits there until a check passes, and closes the tab. */
+  void inTab(WebElement link, ThrowingRunnable check) {
     String first = driver.getWindowHandle();
     link.click();
     await().atMost(PATIENCE).until(() -> driver.getWindowHandles().size() > 1);
     driver.getWindowHandles().stream()
         .filter(tab -> !tab.equals(first))
         .forEach(driver.switchTo()::window);
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(driver.getTitle()).contains(title));
+    await().atMost(PATIENCE).ignoreExceptions().untilAsserted(check);
     driver.close();
     driver.switchTo().window(first);
+  }
+
+  /** Clicks a link that opens another tab, waits for a part of its title, and closes the tab. */
+  void awaitTab(WebElement link, String title) {
+    inTab(link, () -> assertThat(driver.getTitle()).contains(title));
   }
 
   public WebElement find(String selector) {

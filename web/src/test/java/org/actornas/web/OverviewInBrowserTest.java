@@ -155,6 +155,16 @@ class OverviewInBrowserTest {
   }
 
   @Test
+  void a_report_that_is_refused_says_why_in_words() {
+    browser.show(server, "#/compare?run=text-finished&run=cell-finished");
+    browser.awaitPart(".controls", "Open the report");
+
+    browser.inTab(
+        browser.link("Open the report"),
+        () -> assertThat(browser.find("body").getText()).startsWith("runs with different"));
+  }
+
+  @Test
   void a_finished_search_has_a_verdict_on_its_controller_and_a_link_to_its_report() {
     show("text-finished", "overview");
 

@@ -30,7 +30,7 @@ public final class ControllerVerdict {
     return List.of(
         String.format(
             Locale.ROOT,
-            "The controller has learned preferences: its last samples have %.0f %% of the entropy of random ones.",
+            "The controller has formed preferences: its last samples have %.0f %% of the entropy of random ones.",
             100 * share),
         "%s: %s.".formatted(answer, memory(run.terms(), trained)));
   }

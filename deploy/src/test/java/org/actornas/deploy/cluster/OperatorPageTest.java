@@ -88,6 +88,7 @@ class OperatorPageTest {
         .ignoreExceptions()
         .until(() -> browser.find(".figures").getText().matches("(?s).*best loss\\n\\d.*"));
 
+    browser.awaitPart("main", "submitted by a browser at 127.0.0.1");
     browser.press("Pause");
     browser.awaitTexts(STATE, "paused");
     browser.press("Resume");

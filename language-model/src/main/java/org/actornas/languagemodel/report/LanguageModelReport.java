@@ -106,7 +106,7 @@ public final class LanguageModelReport extends CellReport {
   }
 
   private String afterTraining(TrainedBest best) {
-    return "After training for %s, the chosen model reaches a test perplexity of %s (validation %s).%s%s"
+    return "After training for up to %s, the chosen model reaches a test perplexity of %s (validation %s).%s%s"
         .formatted(
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
             PERPLEXITY.text(best.testPerplexity()),

@@ -31,7 +31,7 @@ final class ShrinkAnswer {
   /** Describes the model that the call has chosen, or else that of the largest bound. */
   static Optional<RunAnswer> read(Path run) throws IOException {
     List<Model> models = SmallerModelFiles.read(run);
-    return Stream.concat(models.stream().filter(one -> one.quality().isPresent()), models.stream())
+    return ShrinkTables.measuredFirst(models).stream()
         .findFirst()
         // With a goal of quality, only the caller knows which of the sizes it has returned.
         .filter(
@@ -65,16 +65,23 @@ final class ShrinkAnswer {
                     interval(model, name)))
         .forEach(changes::add);
     String name = model.layers().original().name();
+    List<String> sentences =
+        new ArrayList<>(
+            model
+                .quality()
+                .map(ShrinkAnswer::sentences)
+                .orElse(List.of("The numbers are those of the rows that have chosen the model.")));
+    if (hasOthers) {
+      sentences.add(
+          "Of the run's models, this is the one %s, in %s/."
+              .formatted(ShrinkTables.title(model), model.entrant().folder()));
+    }
     return new RunAnswer(
-        "A smaller %s%s"
-            .formatted(
-                name.isEmpty() ? "model" : name, hasOthers ? ", " + ShrinkTables.title(model) : ""),
+        "A smaller " + (name.isEmpty() ? "model" : name),
+        model.entrant().folder(),
         model.quality().map(Quality::fault).orElse(""),
         changes,
-        model
-            .quality()
-            .map(ShrinkAnswer::sentences)
-            .orElse(List.of("The numbers are those of the rows that have chosen the model.")));
+        sentences);
   }
 
   /**

@@ -49,9 +49,16 @@ final class ShrinkTables {
     return Stream.of(
             Stream.of(numbers),
             models.stream().flatMap(model -> quality(model, models.size() > 1)),
-            Stream.of(widths(models)),
+            Stream.of(widths(measuredFirst(models))),
             Stream.of(dropped).filter(table -> !table.rows().isEmpty()))
         .flatMap(tables -> tables)
+        .toList();
+  }
+
+  /** With a goal of quality, the first one is then the result. */
+  static List<Model> measuredFirst(List<Model> models) {
+    return models.stream()
+        .sorted(Comparator.comparing(model -> model.quality().isEmpty()))
         .toList();
   }
 

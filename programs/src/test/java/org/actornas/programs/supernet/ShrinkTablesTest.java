@@ -62,7 +62,7 @@ class ShrinkTablesTest {
 
     RunAnswer answer = ShrinkAnswer.read(run).orElseThrow();
 
-    assertThat(answer.title()).isEqualTo("A smaller a/bert, within 0.25");
+    assertThat(answer.title()).isEqualTo("A smaller a/bert");
     assertThat(answer.fault()).isEqualTo("It misses its goal.");
     assertThat(ShrinkTables.read(run).getFirst().caption()).startsWith(answer.fault());
     assertThat(answer.changes())
@@ -72,7 +72,10 @@ class ShrinkTablesTest {
             new RunAnswer.Change("ms for a batch of 8", "10", "4", "2.5 times as fast"),
             new RunAnswer.Change("test accuracy", "0.9100", "0.8900", ""),
             new RunAnswer.Change("agreement", "1", "0.9500", "0.9300 to 0.9700"));
-    assertThat(answer.sentences()).containsExactly("It keeps 80%.", "Of 200 rows.");
+    assertThat(answer.sentences())
+        .containsExactly(
+            "It keeps 80%.",
+            "Of 200 rows.", "Of the run's models, this is the one within 0.25, in best/front-2/.");
   }
 
   @Test
