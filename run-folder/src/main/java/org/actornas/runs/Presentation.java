@@ -17,6 +17,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.RunAnswer;
 import org.slf4j.Logger;
 
 /**

@@ -22,6 +22,7 @@ import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.GrowingLines;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.runs.results.RecordedLines;
+import org.actornas.runs.results.RunAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**

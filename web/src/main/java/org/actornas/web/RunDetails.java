@@ -21,7 +21,6 @@ import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
-import org.actornas.runs.RunAnswer;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunProgress;
@@ -35,6 +34,7 @@ import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.RunAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.runs.RunAnswer;
-import org.actornas.runs.RunAnswer.Change;
 import org.actornas.runs.SmallerModelFiles;
 import org.actornas.runs.SmallerModelFiles.Latency;
 import org.actornas.runs.SmallerModelFiles.Model;
 import org.actornas.runs.SmallerModelFiles.Quality;
 import org.actornas.runs.SmallerModelFiles.Table;
+import org.actornas.runs.results.RunAnswer;
+import org.actornas.runs.results.RunAnswer.Change;
 
 /** The size, the speed and the score of a model of {@code actornas.shrink}, before and after. */
 final class ShrinkAnswer {

@@ -22,13 +22,13 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
-import org.actornas.runs.RunAnswer;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
 import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.RunAnswer;
 
 /** Shows architectures that share the weights of a user's supernet. */
 public final class SupernetPresentation implements Presentation {

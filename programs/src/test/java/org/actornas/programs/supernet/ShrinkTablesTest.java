@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
-import org.actornas.runs.RunAnswer;
+import org.actornas.runs.results.RunAnswer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,8 +10,8 @@ import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.report.ReportFiles;
 import org.actornas.runs.Plan;
 import org.actornas.runs.Run;
-import org.actornas.runs.RunAnswer;
 import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.results.RunAnswer;
 
 /** The report on runs that have each shrunk a model, but whose searches cannot be compared. */
 final class AnswersReport {

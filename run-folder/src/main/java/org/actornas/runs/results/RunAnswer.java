@@ -1,4 +1,4 @@
-package org.actornas.runs;
+package org.actornas.runs.results;
 
 import java.util.List;
 
