@@ -4,6 +4,8 @@ import os
 import unittest
 from pathlib import Path
 
+import torch
+
 
 class Claimed(unittest.TestSuite):
     """The tests of one file."""
@@ -21,6 +23,8 @@ class Claimed(unittest.TestSuite):
 
 
 def load_tests(loader, tests, pattern):
+    # If an export precedes the first backward pass, no fork can train. That must not depend on the claims.
+    torch.ones((), requires_grad=True).backward()
     files = loader.discover(str(Path(__file__).parent), os.environ["NAS_TEST_PATTERN"])
     if not files.countTestCases():
         raise FileNotFoundError(f"No test has the pattern {os.environ['NAS_TEST_PATTERN']}.")

@@ -126,7 +126,8 @@ class FolderTest(CommandCase):
             Image.effect_noise((30 + row, 40), row).convert(mode).save(folder / f"{row}.{kind}")
         (folder / "broken.png").write_text("no picture")
 
-        result = json.loads(self.shrink("given --data pictures --flops 0.4 --time 35s --json --out small"))
+        # A random network on a few rows of noise may well count as ruined.
+        result = json.loads(self.shrink("given --data pictures --flops 0.4 --time 35s --json --force --out small"))
 
         self.assertEqual(len([text for text in result["warnings"] if "broken.png" in text]), 1)
         facts = "[sum(one.numel() for one in model.parameters()), model.pretrained_cfg['label_names']]"

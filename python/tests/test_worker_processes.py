@@ -12,11 +12,9 @@ import actornas
 import choices_case
 import numpy
 import torch
-from actornas._client.diagnostics import Notes
 from actornas._client.inputs import Inputs
-from actornas._function import module_state, pickling
-from actornas._function.spawn import FreshProcesses
-from actornas._job import job_file, launch, worker
+from actornas._function import pickling
+from actornas._job import job_file, launch
 from actornas._runtime import torch_settings
 from search_case import SearchCase
 from test_choices import Nested, job_of
@@ -45,6 +43,26 @@ except actornas.ConfigurationError as error:
 print(search(loss).minibatches)
 """
 
+# Whether a fork can train depends on what its process has done before, so this needs a new one.
+LARGE_DATA = """
+import pathlib, torch
+from actornas._client.diagnostics import Notes
+from actornas._function import module_state, pickling
+from actornas._function.spawn import FreshProcesses
+from actornas._job import worker
+from test_choices import Nested, job_of
+
+def obstacle(device):
+    (folder := pathlib.Path(device).absolute()).mkdir()
+    job = job_of(Nested(), torch.zeros(1 << 18, 4))
+    job.device = torch.device(device)
+    return FreshProcesses(worker.JobCalls(job, Notes(folder.parent, True)), folder).obstacle()
+
+pickling.MOST_BYTES, module_state.own_modules = 1 << 20, dict
+print("MemoryError" in obstacle("cpu"))
+print(obstacle("cuda"))
+"""
+
 
 class WorkerProcessesTest(SearchCase):
     def output_of(self, script):
@@ -61,16 +79,9 @@ class WorkerProcessesTest(SearchCase):
         self.assertEqual(len([*Path("runs").glob("*/")]), 1)
 
     def test_large_data_goes_to_forks_only_if_they_can_train(self):
-        def obstacle(device):
-            Path(device).mkdir()
-            job = job_of(Nested(), torch.zeros(1 << 18, 4))
-            job.device = torch.device(device)
-            return FreshProcesses(worker.JobCalls(job, Notes(self.folder, True)), self.folder / device).obstacle()
+        on_cpu, on_gpu = self.output_of(LARGE_DATA).splitlines()
 
-        # The variables of the other tests' modules are no part of this job.
-        with mock.patch.object(pickling, "MOST_BYTES", 1 << 20), mock.patch.object(module_state, "own_modules", dict):
-            self.assertIn("MemoryError", obstacle("cpu"))
-            self.assertIsNone(obstacle("cuda"))
+        self.assertEqual((on_cpu, on_gpu), ("True", "None"))
 
     def test_each_view_of_a_read_only_memmap_is_opened_again(self):
         numpy.save("rows", numpy.arange(60_000.0).reshape(-1, 6))
