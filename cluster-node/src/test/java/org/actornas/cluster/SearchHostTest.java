@@ -180,7 +180,13 @@ class SearchHostTest {
     Awaitility.await().atMost(PATIENCE).until(() -> stages(next).contains("first running"));
     assertThat(overview(next).searches().get(0).waiting()).isTrue();
     awaitSaved("first", SearchStage.QUEUED);
-    next.tell(
+    enlistNodeWithoutPrograms(next);
+    assertThat(overview(next).searches().get(0).waiting()).isFalse();
+    awaitSaved("first", SearchStage.RUNNING);
+  }
+
+  private void enlistNodeWithoutPrograms(ActorRef<HostProtocol> host) {
+    host.tell(
         new HostProtocol.Enlist(
             new NodeDescription("a", "a:1", List.of("cpu"), false, 0),
             "",
@@ -189,8 +195,6 @@ class SearchHostTest {
             Optional.empty(),
             kit.<NodeProtocol>createTestProbe().ref(),
             ""));
-    assertThat(overview(next).searches().get(0).waiting()).isFalse();
-    awaitSaved("first", SearchStage.RUNNING);
   }
 
   /** The host answers while it saves whose turn it is. */
@@ -211,15 +215,7 @@ class SearchHostTest {
     assertThat(overview(host).searches().get(1).message())
         .as("after a restart, the nodes are only reconnecting")
         .doesNotContain("allow-programs");
-    host.tell(
-        new HostProtocol.Enlist(
-            new NodeDescription("a", "a:1", List.of("cpu"), false, 0),
-            "",
-            0,
-            "",
-            Optional.empty(),
-            kit.<NodeProtocol>createTestProbe().ref(),
-            ""));
+    enlistNodeWithoutPrograms(host);
     assertThat(overview(host).searches().get(1).message()).contains("cluster.allow-programs");
   }
 
