@@ -163,7 +163,7 @@ public final class Prediction {
 
   /** Returns the log probability of each target, [T*B]. */
   Operand<TFloat32> logLikelihoods() {
-    Operand<TFloat32> p = softmax.probabilities();
+    Operand<TFloating> p = softmax.probabilities();
     return mixtures.isEmpty() ? softmax.logLikelihoods(p) : mixed(p).get(0).logLikelihoods();
   }
 
@@ -173,7 +173,7 @@ public final class Prediction {
   }
 
   /** Passes the targets through all mixtures. Returns the last mixture's first. */
-  private List<Mixture.Targets> mixed(Operand<TFloat32> probabilities) {
+  private List<Mixture.Targets> mixed(Operand<TFloating> probabilities) {
     List<Mixture.Targets> mixed = new ArrayList<>();
     for (Mixture mixture : mixtures) {
       mixed.add(
@@ -193,7 +193,7 @@ public final class Prediction {
     if (mixtures.isEmpty()) {
       return new Loss(softmax.meanWithGradients(fraction), List.of());
     }
-    Operand<TFloat32> p = softmax.probabilities();
+    Operand<TFloating> p = softmax.probabilities();
     Operand<TFloat32> share = softmax.share(fraction);
     List<Mixture.Targets> mixed = mixed(p);
     List<Mixture.Gradients> gradients = new ArrayList<>();

@@ -5,6 +5,8 @@ import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.ops.Factors;
 import org.actornas.languagemodel.ops.MatrixAxis;
 import org.actornas.languagemodel.ops.SparseRows;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.MatrixUnits;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -117,12 +119,15 @@ public final class SoftmaxLoss {
     return total(probabilities());
   }
 
-  /** Returns p, [T*B, V]. */
-  Operand<TFloat32> probabilities() {
-    return tf.nn.softmax(fusedLogits(outputsAndOne));
+  /** Returns p as a factor, [T*B, V]. */
+  Operand<TFloating> probabilities() {
+    // oneDNN's softmax of bfloat16 sums in float32, and saves two conversions. Eigen's would not.
+    return scope.isCpu() && MatrixUnits.existOn(Device.CPU)
+        ? tf.nn.softmax(tf.linalg.matMul(scope.factor(outputsAndOne), layer.joined()))
+        : scope.factor(tf.nn.softmax(fusedLogits(outputsAndOne)));
   }
 
-  private Operand<TFloat32> total(Operand<TFloat32> p) {
+  private Operand<TFloat32> total(Operand<TFloating> p) {
     return tf.math.neg(tf.reduceSum(logLikelihoods(p), tf.constant(0)));
   }
 
@@ -132,10 +137,10 @@ public final class SoftmaxLoss {
    *
    * @param p the probabilities, [T*B, V]
    */
-  Operand<TFloat32> logLikelihoods(Operand<TFloat32> p) {
+  Operand<TFloat32> logLikelihoods(Operand<TFloating> p) {
     Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
     Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
-    Operand<TFloat32> ofTargets = tf.gatherNd(p, places);
+    Operand<TFloat32> ofTargets = Factors.widen(tf, tf.gatherNd(p, places));
     Operand<TBool> safe =
         tf.all(tf.math.greater(ofTargets, tf.constant(MIN_PROBABILITY)), tf.constant(0));
     Operand<TFloat32> fast = tf.math.log(tf.switchCond(ofTargets, safe).outputTrue());
@@ -164,7 +169,7 @@ public final class SoftmaxLoss {
    * @param weight a factor for the mean, and therefore for all gradients
    */
   WithGradients meanWithGradients(float weight) {
-    Operand<TFloat32> p = probabilities();
+    Operand<TFloating> p = probabilities();
     Operand<TFloat32> share = share(weight);
     return withGradients(tf.math.mul(total(p), share), p, share);
   }
@@ -180,18 +185,16 @@ public final class SoftmaxLoss {
    * @param share the factor on the gradient of each target's logits: a scalar, or [T*B, 1]
    */
   WithGradients withGradients(
-      Operand<TFloat32> mean, Operand<TFloat32> p, Operand<TFloat32> share) {
+      Operand<TFloat32> mean, Operand<TFloating> p, Operand<TFloat32> share) {
     // Both terms of each difference use the same rounded factor, so that its error cancels.
-    Operand<TFloating> pFactor = scope.factor(p);
     Operand<TFloat32> dOutputs =
         tf.math.sub(
-            Factors.product(tf, pFactor, layer.decoder()),
+            Factors.product(tf, p, layer.decoder()),
             Factors.widen(tf, tf.gather(layer.decoder(), targets, tf.constant(0))));
 
     Operand<TFloating> scaled = scope.factor(tf.math.mul(outputsAndOne, share));
     // For small H, this product is faster than its transpose p^T [o, 1].
-    Operand<TFloat32> product =
-        Factors.product(tf, scaled, pFactor, MatMul.transposeA(true)); // [H+1, V]
+    Operand<TFloat32> product = Factors.product(tf, scaled, p, MatMul.transposeA(true)); // [H+1, V]
     return new WithGradients(
         mean,
         tf.math.mul(dOutputs, share),
