@@ -156,6 +156,7 @@ def search_model(  # type: ignore[misc]
 
     from .._job import task
     from .._job.copies import own_generators, unwrapped
+    from .._job.threads import free_threads
     from .built_search import BuiltSearch
     from .built_server import BuiltJob
     from .choice_search import ChoiceSearch
@@ -185,7 +186,7 @@ def search_model(  # type: ignore[misc]
     is_local = cluster is None and "workers.devices" not in keys
     initialize = Initializer(rest["task"], rest["data"])
     search: ModelSearch
-    with own_generators():
+    with own_generators(), free_threads():
         with contextlib.ExitStack() as preparing:
             preparing.enter_context(step("trying the choices", quiet))
             if callable(model) and not isinstance(model, torch.nn.Module):

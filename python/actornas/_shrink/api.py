@@ -163,6 +163,7 @@ def shrink(
         submitting.require_reachable(cluster)
 
     from .._job.copies import own_generators, reusing_memory
+    from .._job.threads import free_threads
     from . import steps
 
     request = Request(
@@ -205,7 +206,7 @@ def shrink(
         quiet=quiet,
         cluster=cluster,
     )
-    with own_generators(), reusing_memory():
+    with own_generators(), reusing_memory(), free_threads():
         models = steps.shrink(request)
     if not quiet:
         print(models._text(warnings=()), flush=True)  # they have just been raised

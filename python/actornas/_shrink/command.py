@@ -106,6 +106,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         rows, given = _rows(options, published)
 
     from .._job.copies import own_generators, reusing_memory
+    from .._job.threads import free_threads
     from . import steps
 
     keys = arguments.keys(options["workers"], options["strategy"], options["seed"], options["run_id"], None)
@@ -135,12 +136,13 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         formats=1 + 3 * onnx,
         wording=worded,
     )
-    with own_generators(), reusing_memory():
-        models = steps.shrink(request)
-    faults = [] if options["force"] else [model.fault for model in models if model.fault]
-    for fault in (model.fault for model in models if model.fault and not faults):
-        warn(fault)
-    _print(options, models, _save(options, models, folders, published), warned)
+    with free_threads():
+        with own_generators(), reusing_memory():
+            models = steps.shrink(request)
+        faults = [] if options["force"] else [model.fault for model in models if model.fault]
+        for fault in (model.fault for model in models if model.fault and not faults):
+            warn(fault)
+        _print(options, models, _save(options, models, folders, published), warned)
     if faults:
         again = shlex.join(["--run-id", models.folder.name, "--force", *["--overwrite"] * (len(faults) < len(models))])
         raise QualityError(

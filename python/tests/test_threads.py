@@ -1,0 +1,45 @@
+"""Tests the number of threads that a call takes."""
+
+import os
+import unittest
+import warnings
+from unittest import mock
+
+import torch
+from actornas._job import threads
+
+
+class FreeThreadsTest(unittest.TestCase):
+    def taken(self, speeds, variable=""):
+        """Returns the threads within a call on a machine with these speeds, and the call's warnings."""
+        self.addCleanup(torch.set_num_threads, torch.get_num_threads())
+        torch.set_num_threads(8)
+        with (
+            mock.patch.object(threads, "_speed", lambda numbers, count: speeds[count]),
+            mock.patch.dict(os.environ, OMP_NUM_THREADS=variable),
+            warnings.catch_warnings(record=True, action="always") as said,
+            threads.free_threads(),
+        ):
+            count = torch.get_num_threads()
+        self.assertEqual(torch.get_num_threads(), 8)
+        return count, [str(one.message) for one in said]
+
+    def test_an_idle_machine_keeps_all_threads_even_if_half_are_as_fast(self):
+        self.assertEqual(self.taken({8: 100, 4: 110}), (8, []))
+
+    def test_a_busy_machine_gets_the_fastest_number(self):
+        text = "Other programs use the processor, so this call takes 4 threads and not 8."
+
+        self.assertEqual(self.taken({8: 1, 4: 100, 2: 60}), (4, [text]))
+        self.assertEqual(self.taken({8: 1, 4: 2, 2: 4, 1: 100})[0], 1)
+
+    def test_the_users_variable_stays(self):
+        self.assertEqual(self.taken({8: 1, 4: 100}, "8"), (8, []))
+
+    def test_a_trial_counts_its_operations_per_second(self):
+        self.addCleanup(torch.set_num_threads, torch.get_num_threads())
+        numbers = torch.zeros(4)
+
+        speed = threads._speed(numbers, 1)
+
+        self.assertTrue(0 < speed <= float(numbers[0]) / threads._TRIAL_SECONDS)
