@@ -1012,7 +1012,7 @@ components:
           properties:
             title: {type: string}
             folder: {type: string, description: that of the model within the run}
-            fault: {type: string, description: why the model should not be used; empty for a sound one}
+            fault: {type: string, description: why a model of the run should not be used; empty if all are sound}
             changes:
               type: array
               items:

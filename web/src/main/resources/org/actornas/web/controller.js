@@ -4,13 +4,13 @@ import { useAnswer } from './server.js';
 import { percent, short } from './format.js';
 import { axis, Chart, colour, Lines, tip, tooltip } from './chart.js';
 import { Empty, Waiting } from './parts.js';
-import { Verdict } from './answer.js';
 import { Curves } from './overview.js';
 
 const GROUP_LOOKS = [{ colour: 'blue' }, { colour: 'orange', symbol: 'rect' }, { colour: 'green', symbol: 'triangle' }];
 
 export function Controller({ run, detail }) {
   const { answer, error } = useAnswer('api/controller?run=' + encodeURIComponent(run), { run });
+  const { answer: memory } = useAnswer('api/memory?run=' + encodeURIComponent(run), { run });
   if (!answer) return html`<${Waiting} error=${error} />`;
   if (!detail.has_controller) return html`<${Empty}>The strategy ${detail.strategy} has no controller.<//>`;
   if (answer.epochs.length === 0) {
@@ -35,7 +35,7 @@ export function Controller({ run, detail }) {
   ];
   const correlation = [{ name: 'total correlation', colour: own, points: points(epoch => epoch.dependence) }];
   return html`
-    <${Verdict} run=${detail} />
+    <p class="verdict">${memory?.verdict.join(' ')}</p>
     <${Curves} run=${detail} ofController />
     <section class="charts" aria-label="The controller's choices">
       <${Lines} title="Share of the most frequent choice" epochs=${epochs} from=${0} to=${1} series=${shares}
@@ -47,14 +47,11 @@ export function Controller({ run, detail }) {
           note="How much the sampled choices say about each other, in nats. Near 0, the controller ignores its earlier choices." />`}
       <${Entropies} answer=${answer} free=${free} />
     </section>
-    <${Memory} run=${run} />`;
+    ${memory?.trained && html`<${Memory} ...${memory} />`}`;
 }
 
 /* Shows whether the policy network of a finished search remembers its choices. */
-function Memory({ run }) {
-  const { answer } = useAnswer('api/memory?run=' + encodeURIComponent(run), { run });
-  if (!answer?.trained) return null;
-  const { untrained, trained } = answer;
+function Memory({ untrained, trained }) {
   const values = [['collapse index', 'index'], ['effective rank', 'effective_rank'], ['dependence', 'dependence']];
   return html`
     <section><h2>Memory of the controller</h2>

@@ -14,7 +14,7 @@ public final class ControllerVerdict {
     if (run.epochs().isEmpty()) {
       return List.of();
     }
-    double share = run.epochs().getLast().meanEntropy() / run.terms().space().maxEntropy();
+    double share = Doubts.entropyShare(run);
     if (!Double.isFinite(share)) {
       return List.of();
     }

@@ -150,7 +150,11 @@ public final class Doubts {
     if (!run.hasPolicy() || run.epochs().isEmpty() || run.candidates().isEmpty()) {
       return false;
     }
-    double entropy = run.epochs().get(run.epochs().size() - 1).meanEntropy();
-    return entropy > NEARLY_RANDOM * run.terms().space().maxEntropy();
+    return entropyShare(run) > NEARLY_RANDOM;
+  }
+
+  /** The entropy of the last epoch's samples, as a share of that of random ones. */
+  static double entropyShare(RunEvidence run) {
+    return run.epochs().getLast().meanEntropy() / run.terms().space().maxEntropy();
   }
 }

@@ -39,10 +39,10 @@ final class ShrinkAnswer {
                 model.quality().isPresent()
                     || models.size() == 1
                     || model.layers().atLeast().isEmpty())
-        .map(model -> of(model, models.size() > 1));
+        .map(model -> of(model, models));
   }
 
-  private static RunAnswer of(Model model, boolean hasOthers) {
+  private static RunAnswer of(Model model, List<Model> all) {
     Map<String, Double> original = new LinkedHashMap<>(model.layers().original().numbers());
     model.quality().map(Quality::original).ifPresent(original::putAll);
     List<Change> changes = new ArrayList<>();
@@ -71,7 +71,7 @@ final class ShrinkAnswer {
                 .quality()
                 .map(ShrinkAnswer::sentences)
                 .orElse(List.of("The numbers are those of the rows that have chosen the model.")));
-    if (hasOthers) {
+    if (all.size() > 1) {
       sentences.add(
           "Of the run's models, this is the one %s, in %s/."
               .formatted(ShrinkTables.title(model), model.entrant().folder()));
@@ -79,7 +79,7 @@ final class ShrinkAnswer {
     return new RunAnswer(
         "A smaller " + (name.isEmpty() ? "model" : name),
         model.entrant().folder(),
-        model.quality().map(Quality::fault).orElse(""),
+        ShrinkTables.faults(all).strip(),
         changes,
         sentences);
   }

@@ -77,7 +77,7 @@ final class ShrinkTables {
                     one.rows()));
   }
 
-  private static String faults(List<Model> models) {
+  static String faults(List<Model> models) {
     return models.stream()
         .flatMap(model -> model.quality().stream())
         .map(SmallerModelFiles.Quality::fault)

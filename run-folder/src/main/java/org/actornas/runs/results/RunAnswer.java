@@ -6,7 +6,7 @@ import java.util.List;
  * What a run has made of a model that the user had: a few numbers before and after, for display.
  *
  * @param folder that of the model, within the run
- * @param fault says why the model should not be used; empty for a sound one
+ * @param fault says why a model of the run should not be used; empty if all are sound
  * @param sentences say what was lost, and what the numbers rest on
  */
 public record RunAnswer(
