@@ -22,6 +22,7 @@ class FreeThreadsTest(unittest.TestCase):
         ):
             count = torch.get_num_threads()
         self.assertEqual(torch.get_num_threads(), 8)
+        self.assertLessEqual({one.filename for one in said}, {__file__})
         return count, [str(one.message) for one in said]
 
     def test_an_idle_machine_keeps_all_threads_even_if_half_are_as_fast(self):
