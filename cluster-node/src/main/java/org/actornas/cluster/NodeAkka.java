@@ -63,6 +63,10 @@ final class NodeAkka {
       // this route lists the members' addresses without a token, and only pods need it
       keys.put("akka.management.http.routes.cluster-bootstrap", "");
     }
+    if (isFirstOfSeveralSeeds(cluster)) {
+      // It founds a cluster if no seed answers in this time. A busy one must not be taken for dead.
+      keys.put("akka.cluster.seed-node-timeout", "20 s");
+    }
     Config config =
         tls(cluster.access().tls())
             .withFallback(VersionCheck.identity(name, code))
@@ -75,6 +79,12 @@ final class NodeAkka {
     return certificates instanceof TokenCertificate derived
         ? setup.and(SSLEngineProviderSetup.create(system -> new TokenEngines(derived)))
         : setup;
+  }
+
+  private static boolean isFirstOfSeveralSeeds(ClusterConfig cluster) {
+    String self = cluster.address().host() + ":" + cluster.address().port();
+    return cluster.joining().seeds().size() > 1
+        && Seeds.spelled(cluster.joining().seeds(), self).getFirst().equals(self);
   }
 
   /** Returns the certificates of the configuration, or else the one that follows from the token. */
