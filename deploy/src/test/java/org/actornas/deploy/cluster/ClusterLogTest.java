@@ -30,7 +30,9 @@ class ClusterLogTest {
   /** The path is relative to the module's folder, where Surefire runs the tests. */
   private static final Path DOCUMENT = Path.of("..", "docs", "logs.md");
 
-  private static final ClusterSearch SEARCH = new ClusterSearch(2);
+  private static final ClusterSearch SEARCH =
+      new ClusterSearch(
+          2, List.of("weights.momentum = never")); // or else it may warn of a rising loss
   private static final List<String> SEARCHES = List.of("first", "second");
   private static final JsonMapper JSON = JsonMapper.builder().build();
 

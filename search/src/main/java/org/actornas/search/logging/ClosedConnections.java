@@ -13,6 +13,7 @@ final class ClosedConnections extends Filter<ILoggingEvent> {
   private static final List<String> CAUSES =
       List.of(
           "The connection has been aborted",
+          "closed with error: Connection reset", // the node has ended with unread messages
           "The connection actor has terminated",
           "OutboundStreamStopQuarantinedSignal");
 
