@@ -13,7 +13,8 @@ import actornas
 import torch
 from actornas._client.launcher import call
 from actornas._job.arguments import seconds
-from actornas._shrink import plan
+from actornas._shrink import plan, steps
+from actornas._shrink.earlier import Place
 from actornas._shrink.request import Request
 from actornas._shrink.trace.original import Original
 from search_case import SearchCase
@@ -96,6 +97,9 @@ class ArgumentsTest(unittest.TestCase):
 
         plan.require_time(checked(suggested))
         self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan.require_time, checked(suggested // 4))
+        self.assertRaisesRegex(actornas.ConfigurationError, "too short", steps.trace, checked(30), Place("new"))
+        prepared, _ = steps.trace(checked(30), Place("old", is_finished=True))
+        self.assertTrue(prepared.space.elastic.groups)
 
     def test_mistakes_are_explained_before_a_search_begins(self):
         model = trained()

@@ -186,7 +186,7 @@ def search_model(  # type: ignore[misc]
     is_local = cluster is None and "workers.devices" not in keys
     initialize = Initializer(rest["task"], rest["data"])
     search: ModelSearch
-    with own_generators(), free_threads():
+    with own_generators(), free_threads(quiet):
         with contextlib.ExitStack() as preparing:
             preparing.enter_context(step("trying the choices", quiet))
             if callable(model) and not isinstance(model, torch.nn.Module):

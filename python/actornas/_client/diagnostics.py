@@ -24,9 +24,7 @@ def warn(text: str) -> None:
 
 
 def _is_ours(frame: FrameType) -> bool:
-    """A context manager of this package runs below a frame of contextlib."""
-    package = str(frame.f_globals.get("__package__")).partition(".")[0]
-    return package == "actornas" or frame.f_globals.get("__name__") == "contextlib"
+    return str(frame.f_globals.get("__package__")).partition(".")[0] == "actornas"
 
 
 class Notes:

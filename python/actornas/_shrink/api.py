@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import math
 import numbers
 import os
@@ -206,8 +207,8 @@ def shrink(
         quiet=quiet,
         cluster=cluster,
     )
-    with own_generators(), reusing_memory(), free_threads():
-        models = steps.shrink(request)
+    with own_generators(), reusing_memory(), free_threads(quiet) as is_busy:
+        models = steps.shrink(dataclasses.replace(request, is_busy=is_busy))
     if not quiet:
         print(models._text(warnings=()), flush=True)  # they have just been raised
     if all(model.fault for model in models):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import functools
 import json
 import os
@@ -136,9 +137,9 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         formats=1 + 3 * onnx,
         wording=worded,
     )
-    with free_threads():
+    with free_threads(request.quiet) as is_busy:
         with own_generators(), reusing_memory():
-            models = steps.shrink(request)
+            models = steps.shrink(dataclasses.replace(request, is_busy=is_busy))
         faults = [] if options["force"] else [model.fault for model in models if model.fault]
         for fault in (model.fault for model in models if model.fault and not faults):
             warn(fault)

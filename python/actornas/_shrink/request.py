@@ -49,6 +49,7 @@ class Request:
         seconds: its time, if it has any.
         keeps_heads: whether a runtime needs heads that together are as wide as the stream.
         trimming: says how `model` and `collate` relate to the user's, if they have fewer tokens.
+        is_busy: whether other programs use this machine's cores.
         origin: the place from which nas shrink has loaded the model.
         command: the options of that command which shape the model.
         formats: the files of each model that nas shrink writes and measures within the time.
@@ -87,6 +88,7 @@ class Request:
     began: float = 0
     seconds: float | None = None
     quiet: bool = True
+    is_busy: bool = False
     cluster: str | None = None
     runtimes: Sequence[Runtime] = ()
     keeps_heads: bool = False

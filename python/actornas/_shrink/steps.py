@@ -43,7 +43,7 @@ def shrink(request: Request) -> SmallerModels:
         original, scoring = split(request)
         run = launch.Run.of(original, scoring)
         original, scoring, remark = with_vocabulary(original, scoring, run)
-        prepared, timer = trace(original, run.place.earlier)
+        prepared, timer = trace(original, run.place)
     if scoring:
         with step(f"scoring the original on {scoring.name}", quiet), _untimed(original):
             scoring.check()
@@ -102,21 +102,27 @@ def with_vocabulary(
     """Trims the vocabulary, or else finds out what that would gain. Returns a note on either."""
     if not original.request.trims_vocabulary:
         return original, scoring, [*filter(None, [choice.advice(original)])]
-    plan.require_time(original)
+    _require_time(original, run.place)
     trimmed, note = choice.trimmed(original, earlier.layers_of(original.request, run.place))
     if scoring:
         scoring.trimming = trimmed.request.trimming
     return trimmed, scoring, [note]
 
 
-def trace(original: Original, before: earlier.Earlier | None = None) -> tuple[Prepared, Timer]:
+def _require_time(original: Original, place: earlier.Place | None) -> None:
+    """A finished run needs no training, so no time is too short for it."""
+    if not (place and place.is_finished):
+        plan.require_time(original)
+
+
+def trace(original: Original, place: earlier.Place | None = None) -> tuple[Prepared, Timer]:
     """Finds what can shrink, and each further fault of the call."""
     request = original.request
-    if before:
+    if place and (before := place.earlier):
         original.hold_out(before.held_out, before.settings.get("reported", 0))
     if request.amounts and request.measure != "latency":
         amounts.resolve(original, amounts.count(original))
-    plan.require_time(original)
+    _require_time(original, place)
     prepared = prepare(original)
     timer = Timer(prepared)
     if request.measure == "latency":

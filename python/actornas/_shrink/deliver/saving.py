@@ -18,6 +18,7 @@ from ..._client.launcher import SearchError
 from ..._client.wording import counted
 from ..._job.copies import own_generators
 from ..._job.folder import GRAPH
+from ..._job.threads import free_threads
 from .. import libraries, packages, runtimes
 from ..libraries import folders, layout, serving, unequal_layers
 from ..report.assessment import Assessment
@@ -75,7 +76,12 @@ class Saver:
         packages.require("ONNX", *packages.ONNX * onnx)
         processor = request.reader if request.trimming or processor is None else processor
         try:
-            with own_generators(), torch.no_grad(), destination.replacing(folder) as staged:
+            with (
+                own_generators(),
+                free_threads(request.quiet),
+                torch.no_grad(),
+                destination.replacing(folder) as staged,
+            ):
                 files, lines = self._fill(staged, model, own, processor, onnx)
         except SearchError:
             raise

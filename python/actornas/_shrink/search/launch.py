@@ -85,6 +85,8 @@ def team(request: Request, device: torch.device) -> Team:
         return Team(max(1, len(devices)), 1 if is_busy or is_slower else max(1, len(devices)))
     if device.type != "cpu":
         return Team(workers(request), max(1, min(workers(request), torch.cuda.device_count())))
+    if request.is_busy:
+        return Team(workers(request))
     # The caller's own threads may be all that this machine has. PyTorch takes one for every two of a core.
     threads, cores = torch.get_num_threads(), getattr(os, "process_cpu_count", os.cpu_count)() or 1
     return Team(workers(request), max(1, min(workers(request), cores // (2 * threads if threads > 1 else 1))))
