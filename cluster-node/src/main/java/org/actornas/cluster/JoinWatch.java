@@ -59,7 +59,8 @@ final class JoinWatch {
         .tell(
             Subscribe.create(
                 context.messageAdapter(SelfUp.class, up -> new Joined()), SelfUp.class));
-    lookAfter(FIRST, FIRST);
+    Duration first = NodeAkka.hasSeveralSeeds(node) ? NodeAkka.FOUNDING_DELAY.plus(FIRST) : FIRST;
+    lookAfter(first, first);
     return Behaviors.receive(Command.class)
         .onMessage(Joined.class, joined -> onJoined())
         .onMessage(Look.class, this::onLook)

@@ -8,6 +8,7 @@ import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,12 @@ final class NodeAkka {
 
   /** The name of the actor system, the same on all nodes. */
   static final String SYSTEM = "actor-nas";
+
+  /**
+   * The first of several seeds founds a cluster if no other answers in this time. A busy one must
+   * not be taken for dead.
+   */
+  static final Duration FOUNDING_DELAY = Duration.ofSeconds(20);
 
   private static final String BOOTSTRAP = "akka.management.cluster.bootstrap.";
 
@@ -63,9 +70,8 @@ final class NodeAkka {
       // this route lists the members' addresses without a token, and only pods need it
       keys.put("akka.management.http.routes.cluster-bootstrap", "");
     }
-    if (isFirstOfSeveralSeeds(cluster)) {
-      // It founds a cluster if no seed answers in this time. A busy one must not be taken for dead.
-      keys.put("akka.cluster.seed-node-timeout", "20 s");
+    if (hasSeveralSeeds(cluster) && spelledSeeds(cluster).getFirst().equals(self(cluster))) {
+      keys.put("akka.cluster.seed-node-timeout", FOUNDING_DELAY);
     }
     Config config =
         tls(cluster.access().tls())
@@ -81,10 +87,16 @@ final class NodeAkka {
         : setup;
   }
 
-  private static boolean isFirstOfSeveralSeeds(ClusterConfig cluster) {
-    String self = cluster.address().host() + ":" + cluster.address().port();
-    return cluster.joining().seeds().size() > 1
-        && Seeds.spelled(cluster.joining().seeds(), self).getFirst().equals(self);
+  static boolean hasSeveralSeeds(ClusterConfig cluster) {
+    return cluster.joining().seeds().size() > 1;
+  }
+
+  private static List<String> spelledSeeds(ClusterConfig cluster) {
+    return Seeds.spelled(cluster.joining().seeds(), self(cluster));
+  }
+
+  private static String self(ClusterConfig cluster) {
+    return cluster.address().host() + ":" + cluster.address().port();
   }
 
   /** Returns the certificates of the configuration, or else the one that follows from the token. */
@@ -135,8 +147,7 @@ final class NodeAkka {
    * the cluster before startup is complete.
    */
   static List<Address> seeds(ClusterConfig cluster) {
-    String self = cluster.address().host() + ":" + cluster.address().port();
-    return Seeds.spelled(cluster.joining().seeds(), self).stream()
+    return spelledSeeds(cluster).stream()
         .map(seed -> AddressFromURIString.parse("akka://" + SYSTEM + "@" + seed))
         .toList();
   }

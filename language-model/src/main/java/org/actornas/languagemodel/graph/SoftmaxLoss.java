@@ -7,6 +7,7 @@ import org.actornas.languagemodel.ops.MatrixAxis;
 import org.actornas.languagemodel.ops.SparseRows;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
+import org.actornas.tensorflow.Precision;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -122,7 +123,9 @@ public final class SoftmaxLoss {
   /** Returns p as a factor, [T*B, V]. */
   Operand<TFloating> probabilities() {
     // oneDNN's softmax of bfloat16 sums in float32, and saves two conversions. Eigen's would not.
-    return scope.isCpu() && MatrixUnits.existOn(Device.CPU)
+    return scope.precision() == Precision.BFLOAT16
+            && scope.isCpu()
+            && MatrixUnits.existOn(Device.CPU)
         ? tf.nn.softmax(tf.linalg.matMul(scope.factor(outputsAndOne), layer.joined()))
         : scope.factor(tf.nn.softmax(fusedLogits(outputsAndOne)));
   }

@@ -181,6 +181,34 @@ class MixedPrecisionTest {
     }
   }
 
+  /** With a sum in bfloat16, all probabilities would be too high, and the perplexity too low. */
+  @Test
+  void the_softmax_of_many_words_has_no_bias() {
+    int words = 10_000;
+    float[] logits = new float[words];
+    IntStream.range(0, words).forEach(word -> logits[word] = word * 37 % 128 / 16f); // exact
+    double logSum =
+        Math.log(IntStream.range(0, words).mapToDouble(word -> Math.exp(logits[word])).sum());
+    int[] targets = IntStream.range(0, 128).toArray();
+    try (Graph graph = new Graph();
+        Session session = session(Precision.BFLOAT16).open(graph)) {
+      GraphScope scope = GraphScope.of(graph, session(Precision.BFLOAT16));
+      Ops tf = scope.tf();
+      SoftmaxLoss softmax =
+          new SoftmaxLoss(
+              scope,
+              SoftmaxLoss.Layer.of(
+                  scope, tf.zeros(tf.array(words, 1), TFloat32.class), tf.constant(logits)),
+              tf.zeros(tf.array(targets.length, 1), TFloat32.class),
+              tf.constant(targets));
+
+      try (Result result = session.runner().fetch(softmax.total()).run()) {
+        double exact = IntStream.of(targets).mapToDouble(word -> logSum - logits[word]).sum();
+        assertThat((Feeds.scalar(result, 0) - exact) / targets.length).isBetween(-5e-4, 5e-4);
+      }
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("shapes")
   void all_products_are_in_bfloat16_and_float32_needs_no_conversion(CellShape shape) {

@@ -6,8 +6,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.List;
 
 /**
- * Drops the warning that Akka logs for each connection that it closes when a node ends normally.
- * Warnings about refused connections and failed handshakes stay in the log.
+ * Drops the warning that Akka logs for each connection that it closes when a node ends normally. A
+ * crash can reset a connection too, but has its own event. Warnings about refused connections and
+ * certificates stay in the log.
  */
 final class ClosedConnections extends Filter<ILoggingEvent> {
   private static final List<String> CAUSES =
