@@ -79,7 +79,8 @@ class ProxyTest(ClusterCase):
 
             self.assertIn(b"runs", next(line for line in events if line.startswith(b"event:")))
 
-    def test_a_completion_arrives_in_pieces(self):
+    def test_a_streamed_completion_passes_and_forbids_buffering(self):
+        """The test of the page shows that nginx obeys that header. The sizes of the pieces depend on timing."""
         Path("book.txt").write_text("The king went to the mill.\n" * 2000)
         trained = call(
             "train", "--architecture=lstm", "--text=book.txt", "--run-id=book", "--parameters=15k", "--epochs=1"
@@ -87,11 +88,14 @@ class ProxyTest(ClusterCase):
         self.assertEqual(trained.returncode, 0, trained.stderr)
         command = [find(), "serve", "book", "--port=0", "--json", "--until-input-ends"]
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
-            address = self.proxy(json.loads(server.stdout.readline())["url"])
+            direct = json.loads(server.stdout.readline())["url"]
             body = json.dumps({"model": "book", "prompt": "The", "max_tokens": 200, "stream": True}).encode()
-            request = urllib.request.Request(address + "/v1/completions", body, {"Content-Type": "application/json"})
-            with urllib.request.urlopen(request, timeout=60) as reply:
-                pieces = list(iter(lambda: reply.read1(1 << 20), b""))
 
-        self.assertTrue(b"".join(pieces).endswith(b"data: [DONE]\n\n"))
-        self.assertLess(len(pieces[0]), 2000)
+            def complete(address):
+                headers = {"Content-Type": "application/json"}
+                request = urllib.request.Request(address + "/v1/completions", body, headers)
+                with urllib.request.urlopen(request, timeout=60) as reply:
+                    return reply.headers, reply.read()
+
+            self.assertEqual(complete(direct)[0]["X-Accel-Buffering"], "no")
+            self.assertTrue(complete(self.proxy(direct))[1].endswith(b"data: [DONE]\n\n"))
