@@ -17,7 +17,7 @@ import torch
 import transformers
 import yaml
 from actornas._job.calls import Call
-from actornas._shrink import command, runtimes
+from actornas._shrink import command, libraries, runtimes
 from actornas._shrink.deliver import onnx_files
 from actornas._shrink.libraries import adapters, configs, folders, layout, serving
 from actornas._shrink.libraries.sentence_transformers import SentenceTransformers
@@ -143,6 +143,20 @@ class LayoutTest(FolderCase):
 
 
 class LoadingTest(FolderCase):
+    def test_the_kinds_that_a_resnet_may_have_are_not_those_of_its_layers(self):
+        self.assertFalse(configs.has_own_kinds(transformers.ResNetConfig()))
+        self.assertTrue(
+            configs.has_own_kinds(transformers.Gemma2Config(num_hidden_layers=2, layer_types=["full_attention"] * 2))
+        )
+
+    def test_the_card_loads_a_tokenizer_that_has_no_config_of_its_own(self):
+        tiny.saved(model := tiny.bert(), folder := Path(self.enterContext(tempfile.TemporaryDirectory())))
+        (folder / "tokenizer_config.json").unlink()
+
+        lines = libraries.of(model).lines(model, folder, "'small'")
+
+        self.assertEqual(lines[-1], "tokenizer = AutoTokenizer.from_pretrained('small')")
+
     def test_a_folder_that_another_version_would_misread_raises_an_error(self):
         [small] = actornas.shrink(tiny.bert(), train=tiny.tokens(), flops=0.4, **QUICK)
         names = {}

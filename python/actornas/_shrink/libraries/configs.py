@@ -89,20 +89,22 @@ def _set_depth(config: Config, side: str, depth: int, remaining: list[int]) -> N
         config.set_output_features_output_indices(out_features=None, out_indices=sorted(stages))
 
 
+def _kinds(config: Config) -> list[str]:
+    """Returns the kind of each layer. A list of the class, as that of a ResNet, only names the possible ones."""
+    is_constant = isinstance(getattr(type(config), "layer_types", None), list)
+    return [] if is_constant else getattr(config, "layer_types", None) or []
+
+
 def moves_kinds(model: Model, layer: str) -> bool:
     """Whether deleting a layer moves one of another kind. Older readers take that kind from a layer's place."""
     place = layer.rpartition(".")[2]
-    kinds = (
-        getattr(own, "layer_types", None) or ()
-        for root in roots(model)
-        for own in parts(member(model, root).config).values()
-    )
+    kinds = (_kinds(own) for root in roots(model) for own in parts(member(model, root).config).values())
     return place.isdecimal() and any(len({*own[int(place) :]}) > 1 for own in kinds)
 
 
 def has_own_kinds(config: Config) -> bool:
     """Whether the kinds of its layers differ from those that follow from their places."""
-    kinds = getattr(config, "layer_types", None)
+    kinds = _kinds(config)
     return bool(kinds) and kinds != type(config).from_dict(config.to_dict() | {"layer_types": None}).layer_types
 
 

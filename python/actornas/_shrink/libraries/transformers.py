@@ -20,7 +20,7 @@ from ..._job.reloading import is_pretrained
 from ..distil import distance
 from ..head import MOST_TOKENS, Head
 from ..request import Request
-from ..source import Source
+from ..source import TOKENIZER, Source, matching
 from ..split.data import texts_in
 from ..user_types import Model, Row
 from . import adapters, checkpoint, decoders, library, unequal_layers
@@ -100,7 +100,9 @@ class Transformers(Library):
         auto = auto_class_in(folder, module)
         kind = auto or type(module).__name__
         has = {file.name.removesuffix("_config.json") for file in folder.glob("*_config.json")}
-        readers = {"tokenizer": "AutoTokenizer"} if "tokenizer" in has else {}
+        readers = (
+            {"tokenizer": "AutoTokenizer"} if matching([file.name for file in folder.glob("*")], TOKENIZER) else {}
+        )
         if "preprocessor" in has or "processor" in has:
             readers = {"processor": "AutoProcessor" if readers or "processor" in has else "AutoImageProcessor"}
         return [
