@@ -24,12 +24,12 @@ TEXTS = ["A stirring film about Paris.", "El niño compró un paraguas en Łód�
 PROMPT, NEW_TOKENS = "The capital of France is", 12
 # The name of a folder, the original, and the options.
 MODELS = [
-    ("embedder", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.5 --time 150s --onnx"),
+    ("embedder", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.5 --time 4m --onnx"),
     ("equal", "sentence-transformers/all-MiniLM-L6-v2", "--flops 0.7 --time 120s --for llama.cpp"),
     ("trimmed", "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",
-     "--parameters 0.22 --trim-vocabulary --time 240s --onnx"),
-    ("classifier", "distilbert/distilbert-base-uncased-finetuned-sst-2-english", "--flops 0.5 --time 200s --onnx"),
-    ("decoder", "HuggingFaceTB/SmolLM2-135M-Instruct", "--no-chat --flops 0.75 --time 9m --for llama.cpp,optimum"),
+     "--parameters 0.22 --trim-vocabulary --time 7m --onnx"),
+    ("classifier", "distilbert/distilbert-base-uncased-finetuned-sst-2-english", "--flops 0.5 --time 6m --onnx"),
+    ("decoder", "HuggingFaceTB/SmolLM2-135M-Instruct", "--no-chat --flops 0.75 --time 14m --for llama.cpp,optimum"),
 ]  # fmt: skip
 
 # What follows the lines of a runtime, for each task. It leaves the answers in `found`.
