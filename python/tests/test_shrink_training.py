@@ -57,6 +57,16 @@ class PlanTest(unittest.TestCase):
             original.row_seconds = 0.001
             return plan.make(prepared, plan.Team(workers, workers), 0, continues=False)
 
+    def test_the_batches_of_held_out_rows_do_not_depend_on_an_earlier_choice(self):
+        with costly():
+            original = prepare(trained(), None, X[:100], batch_size=32).original
+            sizes = []
+            for rows in 0, 0, 16, 0:
+                original.hold_out(rows, 0)
+                sizes.append(original.data.most["valid"])
+
+        self.assertEqual(sizes, [13, 13, 2, 13])
+
     def test_most_of_the_time_trains_and_each_worker_adds_steps(self):
         one, two = self.plan(300), self.plan(300, workers=2)
 

@@ -225,9 +225,7 @@ class Original:
         training_check.check_data(self.data, self._accepts, needs_valid=True)
         if grouped := check_order(self.data, self.task, self.module, self.device, self.has_loss):
             self.use(dataclasses.replace(self.data, grouped=grouped))
-        if not self.has_loss and self.device.type == "cpu":
-            divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
-            self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
+        self.use(dataclasses.replace(self.data, most=self._most_at_once()))
         if "valid" not in self.splits:
             self._find_kin()
         held = 0 if "valid" in self.splits else self._held_out(self.request.seconds)
@@ -264,9 +262,15 @@ class Original:
             if _FAR_LONGER * max(shape[1] if shape else math.inf for shape in shapes) <= head.positions:
                 self.use(dataclasses.replace(self.data, joins=True))
 
+    def _most_at_once(self) -> dict[str, int]:
+        """Returns the rows of a batch for the splits whose batches may be divided."""
+        if self.has_loss or self.device.type != "cpu":
+            return {}
+        return dict.fromkeys(["train"] if self.task.evaluate else ["train", "valid", "test"], self.most_rows)
+
     def hold_out(self, rows: int, reported: int) -> None:
         """Lets so many rows of train validate, or with 0 the user's own, and so many report."""
-        self.use(dataclasses.replace(self.data, held_out=rows, reported=reported))
+        self.use(dataclasses.replace(self.data, held_out=rows, reported=reported, most=self._most_at_once()))
         if not (self.is_cheap or self.has_loss or self.task.evaluate):
             most = min(self.batch_rows("valid"), math.ceil(self.splits["valid"].size / _LEAST_VALID_BATCHES))
             self.use(dataclasses.replace(self.data, most={**self.data.most, "valid": most}))
