@@ -96,6 +96,14 @@ class AgreementTest(unittest.TestCase):
         self.assertGreater(sum(one.low <= 0.97 <= one.high for one in found), 0.93 * 300)
         self.assertLess(sum(one.high - one.low for one in found) / 300, 0.12)
 
+    def test_the_interval_of_a_share_ends_at_0_unlike_that_of_a_difference_or_a_similarity(self):
+        values = torch.tensor([1.0, 0, 0, 0, 0, 0])
+        share = scores.mean(values, answers=6)
+
+        self.assertEqual(Estimate.of(share, most=1).low, 0)
+        self.assertLess(Estimate.of(share.minus(scores.mean(0 * values))).low, 0)
+        self.assertLess(Estimate.of(scores.mean(values), most=1).low, 0)
+
     def test_the_rows_of_one_unit_give_no_narrower_interval(self):
         values = torch.randn(30)
         once = Estimate.of(scores.mean(values))

@@ -51,7 +51,11 @@ class Estimate:
 
     @staticmethod
     def of(score: Score, units: Sequence[Hashable] = (), most: float = math.inf) -> Estimate:
-        """Rows of the same unit, such as a query, are drawn together."""
+        """Rows of the same unit, such as a query, are drawn together.
+
+        Args:
+            most: 1 for a share or a similarity. A share of answers is also no less than 0.
+        """
         numbers = {unit: number for number, unit in enumerate(dict.fromkeys(units))}
         places = torch.tensor([numbers[unit] for unit in units] or range(score.rows))
         count, value, generator = int(places.max()) + 1, score.value(), torch.Generator().manual_seed(0)
@@ -64,7 +68,8 @@ class Estimate:
         # Few rows understate their own spread, about as Student's t says.
         wider, unseen = 1 + 2 / count, _UNSEEN / score.answers if score.answers else 0
         below, above = (min(math.hypot(wider * side, unseen), most) for side in (value - low, high - value))
-        return Estimate(value, value - below, min(value + above, most))
+        least = min(0.0, value) if score.answers and most == 1 else -math.inf
+        return Estimate(value, max(value - below, least), min(value + above, most))
 
     @property
     def error(self) -> float:
