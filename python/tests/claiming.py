@@ -5,6 +5,7 @@ import unittest
 from pathlib import Path
 
 import torch
+from marks import is_slow
 
 
 class Claimed(unittest.TestSuite):
@@ -22,11 +23,22 @@ class Claimed(unittest.TestSuite):
         return super().run(result, debug)
 
 
+def chosen(suite):
+    """Yields the slow tests if NAS_TEST_SLOW is set, and otherwise the others."""
+    for test in suite:
+        if isinstance(test, unittest.TestSuite):
+            yield from chosen(test)
+        elif is_slow(test) == bool(os.environ.get("NAS_TEST_SLOW")):
+            yield test
+
+
 def load_tests(loader, tests, pattern):
     # If an export precedes the first backward pass, no fork can train. That must not depend on the claims.
     torch.ones((), requires_grad=True).backward()
-    files = loader.discover(str(Path(__file__).parent), os.environ["NAS_TEST_PATTERN"])
-    if not files.countTestCases():
+    files = [[*chosen(own)] for own in loader.discover(str(Path(__file__).parent), os.environ["NAS_TEST_PATTERN"])]
+    if loader.errors:
+        raise ImportError("\n".join(loader.errors))
+    if not any(files):
         raise FileNotFoundError(f"No test has the pattern {os.environ['NAS_TEST_PATTERN']}.")
     claims = Path(os.environ["NAS_TEST_CLAIMS"])
     return unittest.TestSuite(Claimed(own, claims / str(number)) for number, own in enumerate(files))

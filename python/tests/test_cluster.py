@@ -1,4 +1,4 @@
-"""Tests search() and load() on a cluster. slow_cluster.py has the interruptions and failures."""
+"""Tests search() and load() on a cluster. test_slow_cluster.py has the interruptions and failures."""
 
 import actornas
 from cluster_case import ClusterCase

@@ -5,6 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from marks import slow
 from search_case import SearchCase
 
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples/pytorch"
@@ -19,5 +20,6 @@ class ExamplesTest(SearchCase):
     def test_the_searched_model_knows_new_digits(self):
         self.assertGreater(self.right_digits(EXAMPLES / "search_model.py", "25s"), 200)
 
+    @slow
     def test_the_smaller_model_knows_new_digits(self):
         self.assertGreater(self.right_digits(EXAMPLES / "shrink.py"), 200)

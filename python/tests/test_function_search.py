@@ -12,6 +12,7 @@ import torch
 from actornas._client.launcher import call
 from choices_case import Net, X, Y
 from function_case import ALLOCATED, SPACE, TRAINED, Mlp, build, loss, search, size
+from marks import slow
 from search_case import SearchCase
 from torch import nn
 
@@ -92,12 +93,14 @@ class FunctionSearchTest(SearchCase):
         history = (found.folder / "history.jsonl").read_text(encoding="utf-8")
         self.assertEqual(history.count('"stage":"controller"'), 6)
 
+    @slow
     def test_a_weight_decay_that_is_chosen_reaches_the_weights(self):
         found = search(space={"width": [16], "weight_decay": [200, 0]})
 
         self.assertEqual(found.choices["weight_decay"], 0)
         self.assertLess(found.baseline.load()[0].weight.norm(), found.load()[0].weight.norm() / 10)
 
+    @slow
     def test_a_time_that_is_too_short_goes_to_the_users_design(self):
         for baseline, origin, width in (True, "your design", 8), (False, "your design, scaled", 16):
             with self.subTest(baseline=baseline):
@@ -107,6 +110,7 @@ class FunctionSearchTest(SearchCase):
                 self.assertEqual((found.origin, found.load().width), (origin, width))
                 self.assertIn("No other architecture has competed", repr(found))
 
+    @slow
     def test_a_step_may_have_more_digits_than_a_float(self):
         space = {"width": [8, 16], "ratio": {"min": 0, "max": 14 / 3, "step": 1 / 3}}
 
@@ -119,6 +123,7 @@ class FunctionSearchTest(SearchCase):
 
         self.assertAlmostEqual(found.baseline.choices["ratio"], 7 / 3, places=14)
 
+    @slow
     def test_two_workers_call_a_cost_once_for_an_architecture_and_give_a_model_for_each_bound(self):
         models = search(cost=self.cost, max_cost=[0.1, 0.8], workers=2)
 
@@ -133,6 +138,7 @@ class FunctionSearchTest(SearchCase):
         self.assertRegex(repr(models), r"loss +cost .*\nbaseline model .*\nwithin 0.1 .*\nwithin 0.8 ")
         self.assertRegex(call("show", str(models.folder)).stdout, r"within 0.8 .*\n *within 0.1 ")
 
+    @slow
     def test_a_model_with_choices_has_a_cost_and_several_bounds_too(self):
         models = choices_case.search(
             parameters=None, cost=self.cost, max_cost=[2.5, 0.4], minibatches=150, baseline=False

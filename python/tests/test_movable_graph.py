@@ -11,6 +11,7 @@ import transformers
 from actornas._choices import files
 from actornas._job.calls import Call
 from actornas._shrink.deliver import export
+from marks import slow
 from shrink_case import Custom, custom
 from torch import nn
 from torch.export.passes import move_to_device_pass
@@ -110,6 +111,7 @@ class MovableGraphTest(unittest.TestCase):
 
         self.assert_moves(X, prepared.original.module(X))
 
+    @slow
     def test_a_movable_graph_exports_to_onnx(self):
         for name in "factories", "conversions":
             with self.subTest(name), warnings.catch_warnings():

@@ -11,6 +11,7 @@ import optuna
 import pandas
 import scipy.stats
 from actornas._client import configuration, earlier_results
+from marks import slow
 from optuna.distributions import (
     CategoricalDistribution,
     FloatDistribution,
@@ -121,6 +122,7 @@ class OptunaTest(SearchCase):
         self.assertEqual([row["state"] for row in trials], ["complete"] * 5)
         self.assertRegex((trials.folder / "config.conf").read_text(), 'timeout-counts = "?run')
 
+    @slow
     def test_given_results_use_up_neither_patience_nor_target_and_do_not_vouch_for_the_function(self):
         rows = [{"x": x, "loss": 0.5} for x in range(12)]
 
@@ -131,6 +133,7 @@ class OptunaTest(SearchCase):
         self.assertEqual(len(search(lambda _: 1, target=0.6)), 12)
         self.assertRaisesRegex(actornas.SearchError, "each of the first 10 ", search, lambda _: 1 / 0, evaluations=30)
 
+    @slow
     def test_the_trials_of_a_step_with_many_digits_return_as_results(self):
         space = {"a": {"min": 0.0, "max": 1.0, "step": 1 / 11}}
         earlier = actornas.search(lambda choices: choices["a"], space, evaluations=6, quiet=True)

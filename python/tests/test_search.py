@@ -1,4 +1,4 @@
-"""Tests search() and load(). slow_search.py has the tests that wait for signals and time limits."""
+"""Tests search() and load(). test_slow_search.py has the tests that wait for signals and time limits."""
 
 import os
 import signal

@@ -30,6 +30,7 @@ from actornas._client.launcher import find
 from actornas._shrink import command, packages
 from actornas._shrink.deliver import destination
 from actornas._shrink.source import Source
+from marks import slow
 from PIL import Image
 from sentence_transformers import SentenceTransformer
 from timm.models._hub import save_for_hf
@@ -101,6 +102,7 @@ class FolderTest(CommandCase):
         self.assertIn("--overwrite", self.shrink("given --data texts.txt --flops 0.5 --out small", 3))
         self.assertIn("--trust-remote-code", self.shrink("small --data texts.txt --flops 0.5 --out smaller", 3))
 
+    @slow
     def test_an_embedder_continues_after_ctrl_c_and_gets_a_folder_for_each_bound(self):
         SentenceTransformer(tiny.saved(tiny.bert(), self.home / "bare"), device="cpu").save(str(self.home / "given"))
         line = "given --data texts.txt --parameters 0.6,0.4 --time 45s --out small"
@@ -117,6 +119,7 @@ class FolderTest(CommandCase):
         self.assertEqual(sorted(os.listdir(self.home / "small")), ["parameters-0.4", "parameters-0.6"])
         self.assertEqual(self.load("small/parameters-0.4", "model.encode(['w997 unknown']).shape"), [1, 32])
 
+    @slow
     def test_a_model_of_timm_reads_pictures_of_any_kind(self):
         model, arguments = tiny.resnet()
         save_for_hf(model, self.home / "given", {"label_names": ["a", "b", "c"]}, arguments, safe_serialization=True)
@@ -242,6 +245,7 @@ class RefusalTest(CommandCase):
         self.assertIn("--trust-remote-code", self.refusal(given))
         self.assertFalse((self.home / "has-run").exists())
 
+    @slow
     def test_each_answer_of_a_model_hub_has_its_message(self):
         class Hub(http.server.BaseHTTPRequestHandler):
             def do_HEAD(self):

@@ -26,6 +26,7 @@ from actornas._shrink.modules.rebuilding import rebuild
 from actornas._shrink.source import Source
 from actornas._shrink.split import pictures
 from actornas._shrink.trace.network import Network
+from marks import slow
 from PIL import Image
 from sentence_transformers import SentenceTransformer
 from sentence_transformers.base.modules import Dense
@@ -197,6 +198,7 @@ class LoadingTest(FolderCase):
 
         self.assertTrue(prepared.blueprint["by_config"])
 
+    @slow
     def test_layers_of_several_kinds_keep_their_places_unless_the_folder_has_code(self):
         ids = dict.fromkeys(("pad_token_id", "bos_token_id", "eos_token_id", "cls_token_id", "sep_token_id"), 0)
         sizes = tiny.SIZES | {"num_hidden_layers": 5, "vocab_size": len(tiny.WORDS)} | ids
@@ -244,6 +246,7 @@ class LoadingTest(FolderCase):
 
 
 class DecoderTest(FolderCase):
+    @slow
     def test_a_model_with_an_adapter_generates_in_onnx_runtime_as_in_pytorch(self):
         adapter = peft.LoraConfig(r=4, target_modules=["q_proj", "v_proj"], init_lora_weights=False)
         model, ids = peft.get_peft_model(llama(), adapter).eval(), torch.randint(2, 200, (128, 10))
@@ -265,6 +268,7 @@ class DecoderTest(FolderCase):
 
 
 class LargeFileTest(FolderCase):
+    @slow
     def test_large_weights_lie_beside_their_file_and_each_input_has_its_own_axes(self):
         class Two(nn.Sequential):
             def forward(self, query, passage):
@@ -376,6 +380,7 @@ class InputTest(FolderCase):
 
         self.assertLessEqual(float(small.load()(50 * rows)[:, :2].detach().abs().max()), 1)
 
+    @slow
     def test_a_hidden_state_gets_narrower_only_if_nothing_reads_it(self):
         config = transformers.T5Config(vocab_size=800, d_model=32, d_kv=8, num_heads=4, d_ff=32, num_layers=1)
         model, ids = transformers.T5ForConditionalGeneration(config).eval(), torch.randint(2, 200, (16, 6))

@@ -18,6 +18,7 @@ from actornas._shrink.deliver import remarks
 from actornas._shrink.libraries import unequal_layers
 from actornas._shrink.request import Request
 from actornas._shrink.trace.elastic import Shape
+from marks import slow
 from sentence_transformers import SentenceTransformer
 from shrink_case import prepare, write
 from torch import nn
@@ -58,6 +59,7 @@ class LibraryCase(unittest.TestCase):
 
 
 class TransformersTest(LibraryCase):
+    @slow
     def test_a_t5_generates_without_a_layer_of_either_side(self):
         model, data = tiny.t5()
         for loss in first_output, None:
@@ -74,6 +76,7 @@ class TransformersTest(LibraryCase):
                         found = one.generate(data["input_ids"], min_new_tokens=4, max_new_tokens=4)
                         self.assertEqual(found.tolist(), expected.tolist())
 
+    @slow
     def test_the_heads_that_give_a_transcriber_its_times_exist(self):
         model, data = tiny.whisper()
         self.prepare(model, None, data)
@@ -135,6 +138,7 @@ class TransformersTest(LibraryCase):
                 self.assertGreater(float(logits.detach().std()), 0)
                 torch.testing.assert_close(loaded.bert(**tiny.tokens())[0], small.bert(**tiny.tokens())[0])
 
+    @slow
     def test_a_use_that_only_the_original_has_is_named(self):
         model, data = tiny.t5()
         self.prepare(model, None, data)
@@ -156,6 +160,7 @@ class Holder(nn.Module):
 
 
 class OwnModuleTest(LibraryCase):
+    @slow
     def test_a_model_inside_a_module_is_saved_and_loaded_with_its_sizes(self):
         tokenizer = tiny.tokenizer()
 
@@ -232,6 +237,7 @@ class WordTableTest(LibraryCase):
         with self.assertRaisesRegex(RuntimeError, "mismatch"):
             transformers.BertModel.from_pretrained(self.saved)
 
+    @slow
     def test_a_table_stays_if_the_bound_has_room_or_it_is_kept_or_tied(self):
         table = "embeddings.word_embeddings"
         for model, wishes in [

@@ -17,6 +17,7 @@ from actornas._shrink.repair.least_squares import Repair
 from actornas._shrink.split.data import Rows
 from actornas._shrink.trace.elastic import Shape
 from actornas._shrink.trace.padding import Masks, Padding
+from marks import slow
 from search_case import SearchCase
 from shrink_case import Custom, X, prepare, student, trained, write
 from sklearn.metrics import balanced_accuracy_score
@@ -305,6 +306,7 @@ class WithoutLabelsTest(SearchCase):
             self.assertEqual({one.dtype for one in (*small.parameters(), *model.parameters())}, {torch.bfloat16})
             self.assertGreater((small(inputs).argmax(1) == model(inputs).argmax(1)).float().mean(), 0.85)
 
+    @slow
     def test_a_call_with_a_loss_keeps_equal_layers_and_says_what_unequal_ones_would_gain(self):
         model, loss, data = shrink_models.bert()
 
@@ -316,6 +318,7 @@ class WithoutLabelsTest(SearchCase):
         self.assertEqual(sorted(os.listdir("small")), ["config.json", "model.safetensors"])
         self.assertRegex(" ".join(str(models).split()), r"With equal_layers=False, it would have \d")
 
+    @slow
     def test_a_folder_with_unequal_layers_loads_with_transformers_alone(self):
         ids = torch.tensor([[1, 2, 3]])
         for build, auto in (
@@ -345,6 +348,7 @@ class WithoutLabelsTest(SearchCase):
                 self.assertEqual((small.config.hidden_size, prepared.whole()), (32, ""))
                 torch.testing.assert_close(torch.load("logits.pt"), small(input_ids=ids).logits)
 
+    @slow
     def test_a_model_whose_saved_weights_have_other_names_and_whose_config_lists_its_layers_loads_again(self):
         config = transformers.Dinov2Config(
             hidden_size=32, num_attention_heads=4, num_hidden_layers=2, image_size=16, patch_size=4

@@ -13,6 +13,7 @@ from actornas._shrink.search.designs import Rate, Start
 from actornas._shrink.search.latency import Timer
 from actornas._shrink.trace.elastic import Shape
 from actornas._shrink.trace.network import Network
+from marks import slow
 from search_case import SearchCase
 from shrink_case import X, Y, prepare, shrink, steady_steps, trained
 from torch import nn
@@ -151,6 +152,7 @@ class QualityTest(SearchCase):
         self.assertLess(small.numbers["flops_share"], 0.5)
         torch.testing.assert_close(actornas.restore(models.folder, trained())(X), small.load()(X))
 
+    @slow
     def test_the_closest_model_comes_with_an_error_if_none_has_the_quality(self):
         def accuracy(model, batch):
             return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
@@ -165,6 +167,7 @@ class QualityTest(SearchCase):
 
 
 class TrialsTest(SearchCase):
+    @slow
     def test_two_workers_fill_each_bound_in_turn(self):
         models = actornas.shrink(
             trained(), train=X, distill="logits", flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True

@@ -11,6 +11,7 @@ from actornas._shrink.distil.distillation import Teacher
 from actornas._shrink.plan import Division, Effort
 from actornas._shrink.repair import sharing
 from actornas._shrink.repair.calibration import Moments
+from marks import slow
 from search_case import SearchCase
 from shrink_case import X, prepare, shrink, trained
 
@@ -63,6 +64,7 @@ class ShardsTest(SearchCase):
         with self.assertRaisesRegex(actornas.ConfigurationError, r"On batch \d of train, .* reads NaN"):
             sharing.sums_of(shards, CPU, {"workers.count": 1}, None)
 
+    @slow
     def test_a_call_whose_workers_calibrate_leaves_one_run(self):
         with divided(Division(2, parts=4)), mock.patch.object(sharing, "sums_of", wraps=sharing.sums_of) as shared:
             models = shrink(trained(), flops=0.5, workers=2, minibatches=40)

@@ -17,6 +17,7 @@ from actornas._shrink.vocabulary import tables
 from actornas._shrink.vocabulary.pieces import Pieces
 from actornas._shrink.vocabulary.ranking import Ranking
 from actornas._shrink.vocabulary.resplitting import Resplit
+from marks import slow
 from sentence_transformers import SentenceTransformer
 from tokenizers import models, pre_tokenizers, processors, trainers
 from torch.nn import functional as F
@@ -119,6 +120,7 @@ class ModelTest(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
 
+    @slow
     def test_an_embedder_reports_its_distance_from_the_whole_original(self):
         whole = tokenizer("Unigram")
         tiny.bert(vocab_size=len(whole) + 5, max_position_embeddings=64).save_pretrained("bare")

@@ -1,4 +1,4 @@
-"""Tests search_text() and its model. slow_text.py has the search on a cluster."""
+"""Tests search_text() and its model. test_slow_text.py has the search on a cluster."""
 
 import json
 import os

@@ -20,6 +20,7 @@ from actornas._supernet import flop_counter
 from actornas._supernet.recipe import Recipe
 from actornas._supernet.torch_learner import TorchLearner
 from actornas.nn import LayerChoice
+from marks import slow
 from search_case import SearchCase
 from torch import nn
 from torch.nn import functional as F
@@ -247,6 +248,7 @@ class MachineTest(unittest.TestCase):
 
 
 class CallsTest(SearchCase):
+    @slow
     def test_lazy_layers_shares_and_an_objective_in_settings_work(self):
         def lazy(choices):
             return nn.Sequential(nn.LazyLinear(choices["width"]), nn.LazyBatchNorm1d(), nn.ReLU(), nn.LazyLinear(1))
@@ -305,6 +307,7 @@ class CallsTest(SearchCase):
         with self.assertWarnsRegex(UserWarning, "1,000 of 1,000 minibatches"):
             self.assertLess(loss(actornas.restore(run, mlp), (X[700:], Y[700:])), 0.1)
 
+    @slow
     def test_a_call_with_a_share_of_latency_continues(self):
         run, call = self.interrupted(bool, 150, space={"width": [50_000, 16, 8]}, minibatches=200, latency=0.3)
 

@@ -15,10 +15,9 @@ import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a training offers on a cluster does not depend on the problem. The nodes share no files. */
 @Tag("integration")
@@ -41,10 +40,19 @@ class AnyTrainingTest {
 
   @RegisterExtension final TestCluster cluster = new TestCluster();
 
-  @ParameterizedTest
-  @CsvSource({"text, weights.npz", "supernet, weights.safetensors"})
-  void it_shows_its_progress_outlasts_a_slow_and_a_killed_worker_and_always_has_a_model(
-      String problem, String weights) throws Exception {
+  @Test
+  void a_language_model_shows_its_progress_outlasts_its_workers_and_can_always_be_fetched()
+      throws Exception {
+    trainWithASlowAndAKilledWorker("text", "weights.npz");
+  }
+
+  @Tag("slow")
+  @Test
+  void a_supernet_does_the_same() throws Exception {
+    trainWithASlowAndAKilledWorker("supernet", "weights.safetensors");
+  }
+
+  private void trainWithASlowAndAKilledWorker(String problem, String weights) throws Exception {
     Path laptop = Files.createDirectory(cluster.folder().resolve("laptop"));
     describe(problem, laptop);
     NodeProcess core = cluster.asShipped().cores(1).core(1).atHome().start();

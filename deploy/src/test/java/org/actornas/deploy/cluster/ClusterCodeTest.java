@@ -101,6 +101,7 @@ class ClusterCodeTest {
         .until(() -> FolderArchive.files(home(worker).resolve("runs")).isEmpty());
   }
 
+  @Tag("slow")
   @Test
   void data_reaches_a_node_stays_with_a_resumed_search_and_goes_with_the_run() throws Exception {
     NodeProcess worker = worker(1);

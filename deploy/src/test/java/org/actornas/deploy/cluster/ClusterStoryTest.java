@@ -88,6 +88,7 @@ class ClusterStoryTest {
     assertThat(nas("train run --epochs 2")).contains("goes on from its weights", "test");
   }
 
+  @Tag("slow")
   @Test
   void trials_outlive_a_restart_of_the_core_node_and_bring_their_files() throws Exception {
     Files.writeString(

@@ -274,7 +274,7 @@ class DocumentationTest {
     assertThat(folder.resolve("first/best/model.safetensors")).isNotEmptyFile();
   }
 
-  @Tag("integration")
+  @Tag("slow")
   @Test
   void the_guide_to_tuning_ends_with_a_result() throws Exception {
     assumeTrue(
@@ -285,7 +285,7 @@ class DocumentationTest {
     assertThat(folder.resolve("runs/board/best/architecture.json")).content().contains("lr");
   }
 
-  @Tag("integration")
+  @Tag("slow")
   @Test
   void the_guide_to_supernets_ends_with_a_result() throws Exception {
     runAll(SUPERNET);

@@ -6,10 +6,12 @@ from pathlib import Path
 
 import actornas
 from cluster_case import ClusterCase
+from marks import slow
 from search_case import SearchCase
 from test_strategy import count, write_counting
 
 
+@slow
 class KilledTest(SearchCase):
     def test_a_class_has_its_results_after_a_kill(self) -> None:
         write_counting("time.sleep(3); os.kill(os.getppid(), signal.SIGKILL); signal.pause()")
@@ -33,6 +35,7 @@ class KilledTest(SearchCase):
         self.assertEqual(Path("calls").read_text().split(), list("012345"))
 
 
+@slow
 class SubmittedTest(ClusterCase):
     def test_the_core_node_runs_the_snapshot_of_a_strategy(self) -> None:
         Path("mine.py").write_text("def propose(results, space, random): return {'n': 7 + ('.work' in __file__)}")

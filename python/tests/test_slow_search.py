@@ -11,6 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 import actornas
+from marks import slow
 from search_case import SearchCase
 
 HANGS_ONCE = """
@@ -41,6 +42,7 @@ actornas.search(objective, {"n": [1, 2]}, quiet=True)
 """
 
 
+@slow
 class SlowSearchTest(SearchCase):
     def assert_continues_after(self, how, workers):
         command = [sys.executable, "-c", HANGS_ONCE, str(workers)]

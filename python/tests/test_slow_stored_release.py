@@ -4,9 +4,11 @@ import sys
 from pathlib import Path
 
 from actornas._client.launcher import find
+from marks import slow
 from releases import ReleaseCase
 
 
+@slow
 class StoredReleaseTest(ReleaseCase):
     RELEASE = "release-0.9.0"
 
@@ -27,5 +29,6 @@ class StoredReleaseTest(ReleaseCase):
         self.assertEqual(weights.read_bytes(), stored)
 
 
+@slow
 class LatestReleaseTest(StoredReleaseTest):
     RELEASE = "release-0.10.0"

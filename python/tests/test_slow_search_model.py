@@ -23,6 +23,7 @@ from actornas._client.launcher import call
 from actornas.nn import LayerChoice
 from choices_case import X, search
 from cluster_case import ClusterCase, free_ports
+from marks import slow
 from search_case import SearchCase
 from torch import nn
 
@@ -34,6 +35,7 @@ assert model.num_parameters() <= 30_000 and "actornas" not in sys.modules
 """
 
 
+@slow
 class GuideTest(SearchCase):
     def run_example(self, name, check):
         example = re.search(rf"# {name}\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)[1]
@@ -51,6 +53,7 @@ class GuideTest(SearchCase):
         self.run_example("onnx_cost.py", "assert all(0 < one.numbers['cost'] <= one.bound for one in models)")
 
 
+@slow
 class SlowSearchModelTest(SearchCase):
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():
@@ -105,6 +108,7 @@ class SlowSearchModelTest(SearchCase):
         self.assertEqual([one["text"] for one in notebook.cells[1].outputs], ["True\n"])
 
 
+@slow
 class ClusterSearchModelTest(ClusterCase):
     def test_a_node_gets_the_file_of_the_model_with_the_search(self):
         shutil.copy(choices_case.__file__, self.folder)

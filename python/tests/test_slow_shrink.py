@@ -20,6 +20,7 @@ from actornas._shrink.plan import Division
 from actornas._shrink.search import quality
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
+from marks import slow
 from search_case import SearchCase
 from shrink_case import X, shrink, steady_steps, trained
 from test_shrink_modules import ModuleCase
@@ -27,6 +28,7 @@ from test_shrink_shards import divided
 from torch.utils.data import DataLoader, TensorDataset
 
 
+@slow
 class SlowShrinkTest(SearchCase):
     def test_a_language_model_learns_with_half_of_its_parameters_on_two_workers(self):
         model, loss, data = shrink_models.llama()
@@ -119,6 +121,7 @@ class SlowShrinkTest(SearchCase):
         torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0)
 
 
+@slow
 class EarlyInterruptionTest(SearchCase):
     def test_ctrl_c_during_the_trials_leaves_a_repaired_model_for_each_bound(self):
         def interrupt():
@@ -166,6 +169,7 @@ class EarlyInterruptionTest(SearchCase):
         self.assertEqual(small.bound, 0.6)
 
 
+@slow
 class EncoderDecoderTest(ModuleCase):
     def test_an_encoder_and_a_decoder_share_the_fields_of_their_config(self):
         small = self.smaller(shrink_models.t5, 0.5)
@@ -174,6 +178,7 @@ class EncoderDecoderTest(ModuleCase):
         self.assertLess(small.config.d_ff, 48)
 
 
+@slow
 class ClusterShrinkTest(ClusterCase):
     def test_a_node_with_another_loss_fails_the_call(self):
         def scaled(model, batch):

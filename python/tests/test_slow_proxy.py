@@ -12,10 +12,12 @@ from pathlib import Path
 import actornas
 from actornas._client.launcher import call, find
 from cluster_case import TOKEN, ClusterCase, free_ports
+from marks import slow
 
 MANUAL = Path(__file__).resolve().parents[2] / "docs/cluster-reference.md"
 
 
+@slow
 class ProxyTest(ClusterCase):
     def proxy(self, target, is_limited=False):
         """Starts nginx, and returns the address under which it serves the target."""

@@ -6,8 +6,10 @@ import threading
 
 import actornas
 from cluster_case import ClusterCase
+from marks import slow
 
 
+@slow
 class SlowClusterTest(ClusterCase):
     def test_the_same_call_comes_back_to_an_interrupted_search_and_extends_it(self):
         begun, go = self.home / "begun", self.home / "go"

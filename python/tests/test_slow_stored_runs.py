@@ -5,10 +5,12 @@ import sys
 from pathlib import Path
 
 from actornas._client.launcher import find
+from marks import slow
 from releases import ReleaseCase, execute, history, unpacked
 from search_case import SearchCase
 
 
+@slow
 class StoredShrinkTest(SearchCase):
     def test_the_same_call_returns_the_stored_model_without_a_new_trial(self):
         self.assert_returns_stored_model(unpacked("format-15"), "True (5, 3) (5, 3)\n")
@@ -29,6 +31,7 @@ class StoredShrinkTest(SearchCase):
         self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
 
 
+@slow
 class OtherStoredCallsTest(ReleaseCase):
     def test_a_named_call_returns_its_stored_model(self):
         run = Path("stored/choices-finished")

@@ -11,6 +11,7 @@ from pathlib import Path
 import actornas
 import nbclient
 import nbformat
+from marks import slow
 from search_case import SearchCase
 
 SCRIPT = """
@@ -55,6 +56,7 @@ actornas.search(objective, {"n": [0, 1, 2]}, evaluations=3, workers=%d);
 """
 
 
+@slow
 class SlowFunctionTest(SearchCase):
     def run_script(self, text):
         Path("script.py").write_text(text)

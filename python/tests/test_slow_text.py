@@ -4,9 +4,11 @@ from unittest import mock
 
 import actornas
 from cluster_case import ClusterCase
+from marks import slow
 from small_text import CONVERSATIONS, SHORT
 
 
+@slow
 class ClusterTextTest(ClusterCase):
     def test_a_text_gives_its_model_with_the_files_for_transformers(self) -> None:
         with mock.patch("tempfile.tempdir", str(self.folder)):
