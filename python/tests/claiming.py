@@ -24,11 +24,11 @@ class Claimed(unittest.TestSuite):
 
 
 def chosen(suite):
-    """Yields the slow tests if NAS_TEST_SLOW is set, and otherwise the others."""
+    """Yields the slow tests if NAS_TEST_SLOW is 1, and otherwise the others."""
     for test in suite:
         if isinstance(test, unittest.TestSuite):
             yield from chosen(test)
-        elif is_slow(test) == bool(os.environ.get("NAS_TEST_SLOW")):
+        elif is_slow(test) == (os.environ.get("NAS_TEST_SLOW") == "1"):
             yield test
 
 
@@ -39,6 +39,8 @@ def load_tests(loader, tests, pattern):
     if loader.errors:
         raise ImportError("\n".join(loader.errors))
     if not any(files):
-        raise FileNotFoundError(f"No test has the pattern {os.environ['NAS_TEST_PATTERN']}.")
+        raise FileNotFoundError(
+            f"{os.environ['NAS_TEST_PATTERN']} has no such test. NAS_TEST_SLOW=1 selects the slow ones."
+        )
     claims = Path(os.environ["NAS_TEST_CLAIMS"])
     return unittest.TestSuite(Claimed(own, claims / str(number)) for number, own in enumerate(files))

@@ -123,7 +123,6 @@ class FunctionSearchTest(SearchCase):
 
         self.assertAlmostEqual(found.baseline.choices["ratio"], 7 / 3, places=14)
 
-    @slow
     def test_two_workers_call_a_cost_once_for_an_architecture_and_give_a_model_for_each_bound(self):
         models = search(cost=self.cost, max_cost=[0.1, 0.8], workers=2)
 

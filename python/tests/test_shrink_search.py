@@ -167,7 +167,6 @@ class QualityTest(SearchCase):
 
 
 class TrialsTest(SearchCase):
-    @slow
     def test_two_workers_fill_each_bound_in_turn(self):
         models = actornas.shrink(
             trained(), train=X, distill="logits", flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True

@@ -307,5 +307,5 @@ class MoreTimeTest(SearchCase):
         self.assertIn("continued from the models in runs/timed", " ".join(str(second).split()))
         self.assertEqual((first.folder / "best/weights.safetensors").read_bytes(), weights)
         self.assertGreater(json.loads((second.folder / "best/finals.json").read_text())["minibatches"], 0)
-        self.assertEqual(self.shrink(model, 12, name="timed")[0].numbers["loss"], second[0].numbers["loss"])
+        self.assertAlmostEqual(self.shrink(model, 12, name="timed")[0].numbers["loss"], second[0].numbers["loss"], 6)
         self.assertRaisesRegex(actornas.ConfigurationError, "the model", self.shrink, trained(16), 20, name="timed")

@@ -183,7 +183,6 @@ class FinalsRunTest {
     assertThat(result(run).parameters()).isLessThan(result(shared.resolve("run")).parameters());
   }
 
-  @Tag("slow")
   @Test
   void a_search_that_is_stopped_and_killed_in_its_finals_ends_with_the_same_model()
       throws Exception {

@@ -187,7 +187,6 @@ class RawTextCommandsTest {
         .isEqualTo(tokens);
   }
 
-  @Tag("slow")
   @Test
   void a_short_time_limits_the_scored_splits_of_a_long_text(@TempDir Path folder)
       throws IOException {
