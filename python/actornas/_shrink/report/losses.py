@@ -90,7 +90,11 @@ def _kept_classes(counts: Counts, names: Sequence[str], has_labels: bool) -> Tab
     telling = [
         row for row, place in zip(cells, places) if expected[place] >= _TELLING and hits[place] < expected[place]
     ]
-    summary = f"It keeps {telling[0][3]} of the original's {telling[0][1]} answers {telling[0][0]}." if telling else ""
+    summary = (
+        f'Of the {telling[0][1]} times that the original answers "{telling[0][0]}", it keeps {telling[0][3]}.'
+        if telling
+        else ""
+    )
     noun = "label" if has_labels else "class"
     caption = f"How often each model gives a {noun}, and how many of the original's answers are kept."
     return Table(
