@@ -77,6 +77,16 @@ class PlanTest(unittest.TestCase):
             two.text(CPU), r"2 workers: calibrate .*for up to \d+s.* Muon for about [\d,]+ steps of 8 varied"
         )
 
+    def test_a_step_of_a_cheap_model_takes_milliseconds_however_fast_its_pass_is(self):
+        prepared = prepare(trained(), None, X)
+        original = prepared.original
+        original.request = dataclasses.replace(original.request, seconds=300, began=time.monotonic())
+        original.row_seconds = 1e-9
+
+        steps = plan.make(prepared, plan.Team(), 0, continues=False).steps
+
+        self.assertTrue(0.002 < 300 / steps < 0.02, steps)
+
     def test_a_short_training_gets_smaller_batches_and_no_varied_rows(self):
         short = self.plan(20)
 
@@ -307,5 +317,7 @@ class MoreTimeTest(SearchCase):
         self.assertIn("continued from the models in runs/timed", " ".join(str(second).split()))
         self.assertEqual((first.folder / "best/weights.safetensors").read_bytes(), weights)
         self.assertGreater(json.loads((second.folder / "best/finals.json").read_text())["minibatches"], 0)
-        self.assertAlmostEqual(self.shrink(model, 12, name="timed")[0].numbers["loss"], second[0].numbers["loss"], 6)
+        with mock.patch.object(launch, "announce", side_effect=AssertionError):
+            again = self.shrink(model, 12, name="timed")
+        self.assertAlmostEqual(again[0].numbers["loss"], second[0].numbers["loss"], 6)
         self.assertRaisesRegex(actornas.ConfigurationError, "the model", self.shrink, trained(16), 20, name="timed")

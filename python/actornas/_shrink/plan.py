@@ -42,6 +42,8 @@ _DELIVERY, _FOLDER, _ONNX, _NEW_PROCESS = 0.8, 0.5, 2, 1
 _CALIBRATED_ROW, _STUDENT_STEP = 3.2, 4
 # Solving takes so many FLOPs for the cube of a layer's inputs. The optimizer and the leases add this share to a step.
 _SOLVING, _BESIDE_STEPS = 4, 0.3
+# A step of a cheap model mostly waits for Python: so many seconds, and so many for each operation.
+_STEP_SECONDS, _OPERATION_SECONDS = 3e-3, 1e-4
 # A training validates about so many times.
 _VALIDATIONS = 5
 
@@ -194,7 +196,7 @@ class Plan:
             parts.append("test sizes")
         if self.trials:
             parts.append(f"try up to {counted(self.trials, 'architecture')}")
-        models = "one model" if self.is_brief else "four finalists"
+        models = "one model" if self.is_brief else "up to four finalists"
         models += " of each size" * (self.sizes > 1)
         length = f"about {self.steps:,}" if self.seconds else f"{self.steps:,}"
         rows = counted(self.rows, "varied row" if self.augmentation else "row")
@@ -276,7 +278,7 @@ def make(prepared: Prepared, team: Team, export_seconds: float, continues: bool)
     else:
         searching = min(_SEARCH * rest, trials * trial_seconds / workers)
         training = max(0, rest - calibration.seconds - searching)
-        steps = training / _step_seconds(request, workers, rows * row_seconds)
+        steps = training / _step_seconds(prepared, workers, rows * row_seconds)
     is_brief = not original.is_cheap and steps < (_STEPS_WITH_TIME if request.seconds else _STEPS_WITHOUT_TIME)
     size_tests = _size_tests(request, rest) if request.seeks_quality and not (continues or is_brief) else Effort(0, 0)
     if request.seconds and size_tests.seconds:
@@ -455,10 +457,13 @@ def _trials(prepared: Prepared, in_all_the_rest: float) -> int:
     return min(usual, affordable) if affordable >= least else 0
 
 
-def _step_seconds(request: Request, workers: int, pass_seconds: float) -> float:
+def _step_seconds(prepared: Prepared, workers: int, pass_seconds: float) -> float:
     """Returns the time in which each model gets one further minibatch."""
-    models = len(request.bounds)
-    alone = (1 + _BESIDE_STEPS) * pass_seconds * (1 + _STUDENT_STEP * statistics.fmean(request.bounds))
+    bounds = prepared.original.request.bounds
+    models = len(bounds)
+    alone = (1 + _BESIDE_STEPS) * pass_seconds * (1 + _STUDENT_STEP * statistics.fmean(bounds))
+    if prepared.original.is_cheap:
+        alone += _STEP_SECONDS + _OPERATION_SECONDS * len(prepared.space.elastic.program.steps)
     team = max(1, workers // models)
     return alone * math.ceil(models / workers) * (_SERIAL + (1 - _SERIAL) / team)
 

@@ -53,7 +53,8 @@ def shrink(request: Request) -> SmallerModels:
     if request.formats:
         remarks.require_folder(prepared)
     remarks.warn_of_limits(prepared)
-    launch.announce(prepared, chosen, remark)
+    if not run.place.is_finished:
+        launch.announce(prepared, chosen, remark)
 
     if run.place.earlier:
         students, start = designs.continued(prepared, chosen, run.place.earlier)
