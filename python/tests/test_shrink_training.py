@@ -319,5 +319,5 @@ class MoreTimeTest(SearchCase):
         self.assertGreater(json.loads((second.folder / "best/finals.json").read_text())["minibatches"], 0)
         with mock.patch.object(launch, "announce", side_effect=AssertionError):
             again = self.shrink(model, 12, name="timed")
-        self.assertAlmostEqual(again[0].numbers["loss"], second[0].numbers["loss"], 6)
+        self.assertEqual(again[0].numbers["loss"], second[0].numbers["loss"])
         self.assertRaisesRegex(actornas.ConfigurationError, "the model", self.shrink, trained(16), 20, name="timed")
