@@ -1,11 +1,11 @@
 // Answers the calls that TensorFlow makes to CUDA, so that its CUDA build runs without a GPU. Memory is that of the
-// host, and copies to and from it are real. Kernels compute nothing, so no result means anything.
+// host, and large copies to and from it are real. Kernels compute nothing, so no result means anything.
 //
 //   STAND_IN_GPUS  the number of GPUs (1)
 //   STAND_IN_MIB   the memory of each GPU, in MiB (16384). TensorFlow's own allocator keeps to it
 //   STAND_IN_FULL  the index of a GPU that has no memory left (none)
 //   STAND_IN_LOG   a file that gets the index of each GPU that is opened
-//   STAND_IN_CAPABILITY  the major compute capability that the driver reports (8)
+//   STAND_IN_CAPABILITY  the major compute capability that the driver reports (9)
 //
 // A function declares only the parameters up to the last one that it reads, which the calling convention allows.
 #include <stdatomic.h>
@@ -51,6 +51,7 @@ int cuDeviceGetName(char *text, int size) { return snprintf(text, size, "stand-i
 int cuDeviceGetPCIBusId(char *text, int size, int gpu) { return snprintf(text, size, "0000:%02x:00.0", gpu) < 0; }
 
 // Each property has a number in CUdevice_attribute, and an offset in the cudaDeviceProp of CUDA 12.
+// The values are an H200's, because XLA fuses kernels by them.
 static const struct { int attribute, offset, value; } PROPERTIES[] = {
     {1, 320, 1024},                                        // threads in a block
     {2, 324, 1024}, {3, 328, 1024}, {4, 332, 64},          // dimensions of a block
@@ -58,9 +59,15 @@ static const struct { int attribute, offset, value; } PROPERTIES[] = {
     {8, 296, 48 << 10},                                    // shared memory of a block
     {10, 308, 32},                                         // threads in a warp
     {12, 304, 64 << 10},                                   // registers of a block
-    {16, 388, 64},                                         // multiprocessors
+    {13, 348, 1980000},                                    // clock, in kHz
+    {16, 388, 132},                                        // multiprocessors
+    {36, 608, 3201000}, {37, 612, 6016},                   // clock and width of the memory
+    {38, 616, 60 << 20},                                   // level-2 cache
     {39, 624, 2048},                                       // threads in a multiprocessor
-    {75, 360, 8},                                          // compute capability 8.0
+    {75, 360, 9},                                          // compute capability 9.0
+    {81, 640, 233472},                                     // shared memory of a multiprocessor
+    {82, 648, 64 << 10},                                   // registers of a multiprocessor
+    {97, 696, 232448},                                     // the most shared memory that a block can ask for
     {0, 0, 0}};
 
 int cuDeviceGetAttribute(int *value, int attribute) {
@@ -156,7 +163,20 @@ int cuMemFree_v2(struct Header *memory) {
   return OK;
 }
 
+int cuMemFreeHost(struct Header *memory) {
+  if (memory) free(memory[-1].block);
+  return OK;
+}
+
 int cudaMalloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
+
+// XLA keeps its constants in the globals of a module. Nothing reads them here.
+int cuModuleGetGlobal_v2(uintptr_t *memory, size_t *size) {
+  static _Alignas(256) char global[1 << 26];
+  *memory = (uintptr_t)global;
+  *size = sizeof global;
+  return OK;
+}
 
 int cuPointerGetAttribute(void *value, int attribute) {
   enum { CONTEXT = 1, MEMORY_TYPE = 2, ON_DEVICE = 2, DEVICE_ORDINAL = 9 };
@@ -172,12 +192,22 @@ int cuMemcpyHtoDAsync_v2(void *device, const void *host, size_t size) {
   return OK;
 }
 
-// A search goes on only if conditions hold, losses are finite and indices exist. So each scalar is true, or 0.
+// TensorFlow keeps constant shapes on the device.
+static _Bool is_shape(const uint64_t *values, size_t size) {
+  _Bool fits = size % 8 == 0 && size <= 64;
+  for (size_t i = 0; fits && i < size / 8; i++) fits = values[i] <= INT32_MAX;
+  return fits;
+}
+
+// A search goes on only if conditions hold, losses are finite and indices exist. So each condition is true, and
+// all other small results are 0.
 int cuMemcpyDtoHAsync_v2(void *host, const void *device, size_t size) {
-  static const _Bool condition = 1;
-  static const float number = 0;
   downloaded_bytes += size;
-  memcpy(host, size == sizeof condition ? &condition : size == sizeof number ? &number : device, size);
+  if (size < 1 << 16 && !is_shape(device, size)) {
+    memset(host, size == sizeof(_Bool), size);
+  } else {
+    memcpy(host, device, size);
+  }
   return OK;
 }
 
@@ -190,6 +220,7 @@ CREATES(cuModuleGetFunction)
 CREATES(cublasCreate_v2)
 CREATES(cublasLtCreate)
 CREATES(cudnnCreate)
+GIVES(cuFuncGetAttribute, int, 0)
 GIVES(cuOccupancyMaxActiveBlocksPerMultiprocessor, int, 1)
 GIVES(cudaOccupancyMaxActiveBlocksPerMultiprocessorWithFlags, int, 1)
 
@@ -211,7 +242,10 @@ int cudnnGetProperty(int part, int *value) {
 }
 
 LAUNCHES(cuLaunchKernel)
+LAUNCHES(cuLaunchKernelEx)
 LAUNCHES(cudaLaunchKernel)
+LAUNCHES(cublasGemmEx)
+LAUNCHES(cublasLtMatmul)
 LAUNCHES(cublasSgemm_v2)
 LAUNCHES(cublasSgemv_v2)
 LAUNCHES(cublasSgemmStridedBatched)
@@ -246,3 +280,9 @@ SUCCEEDS(cuMemcpyDtoDAsync_v2)
 SUCCEEDS(cuMemsetD8Async)
 SUCCEEDS(cuMemsetD32Async)
 SUCCEEDS(cudaMemsetAsync)
+SUCCEEDS(cublasSetWorkspace_v2)
+SUCCEEDS(cuFuncSetAttribute)
+SUCCEEDS(cuFuncSetCacheConfig)
+SUCCEEDS(cuEventSynchronize)
+SUCCEEDS(cuStreamQuery)
+SUCCEEDS(cuMemcpyHtoD_v2)

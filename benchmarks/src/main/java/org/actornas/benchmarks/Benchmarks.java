@@ -50,6 +50,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, scaling, slow_worker, stopped, demo, writing, longer; one_stage and lookup, which need 7z and zpaq;"
+              + " gpu, which needs PyTorch for CUDA, or without a GPU runs on a stand-in;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth,"
               + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_speed, shrink_quality, shrink_search, shrink_onnx and shrink_serving, which need PyTorch. Default: the first six.")
   private Set<Part> parts =
@@ -86,7 +87,7 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, lookup, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for gpu, one_stage, lookup, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
 
   @Option(
@@ -220,7 +221,7 @@ public final class Benchmarks implements Callable<Integer> {
     if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LOOKUP, Part.LONGER, Part.WRITING)
+        && Set.of(Part.GPU, Part.WORTH, Part.ONE_STAGE, Part.LOOKUP, Part.LONGER, Part.WRITING)
             .contains(part)) {
       return texts;
     }

@@ -15,6 +15,7 @@ import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
 import org.actornas.benchmarks.harness.Result;
+import org.actornas.benchmarks.steps.GpuProcess;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
 import org.actornas.benchmarks.workers.SlowWorkerProcess;
@@ -24,6 +25,7 @@ import org.actornas.languagemodel.ConfiguredCorpus;
 enum Part {
   STEP,
   PYTORCH,
+  GPU,
   SCALING,
   SLOW_WORKER,
   STOPPED,
@@ -61,7 +63,7 @@ enum Part {
       case DEMO -> List.of("");
       case SCALING, STOPPED, INFERENCE -> List.of("4");
       case SLOW_WORKER -> List.of("4", "5");
-      case WORTH, ONE_STAGE, LOOKUP, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
+      case GPU, WORTH, ONE_STAGE, LOOKUP, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
       case OPTUNA,
           CONDITIONS,
@@ -116,6 +118,7 @@ enum Part {
     return switch (this) {
       case STEP -> StepProcess.measure(Integer.parseInt(variant), threads, rounds);
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
+      case GPU -> GpuProcess.measure(variant, directory);
       case SCALING -> ScalingProcess.measure(variant);
       case SLOW_WORKER -> SlowWorkerProcess.measure(variant);
       case STOPPED -> StoppedProcess.measure(variant, directory);

@@ -255,7 +255,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (message instanceof ControllerProtocol.StepsTaken steps) {
       core.onSteps(steps.lease(), steps.workerId(), steps.tally(), steps.replyTo(), now());
     } else if (message instanceof WorkDone done) {
-      core.onDone(done.lease(), done.workerId(), done.outcome(), done.transfer(), now());
+      core.onDone(done, now());
     } else if (message instanceof WorkFailed failed) {
       core.onFailed(failed.lease(), failed.workerId(), failed.reason(), failed.lost(), now());
     } else if (message instanceof GetStatus question) {

@@ -69,9 +69,15 @@ public sealed interface ControllerProtocol extends WireMessage {
    * A worker reports the result of a lease. Not answered. Only the first result of a task counts.
    *
    * @param transfer how long the worker has waited for the store of weights since its last result
+   * @param compiling how long it has waited for the compiler in its leases since then
    */
-  record WorkDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer)
-      implements ControllerProtocol {}
+  record WorkDone(
+      LeaseId lease, String workerId, Outcome outcome, Duration transfer, Duration compiling)
+      implements ControllerProtocol {
+    public WorkDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer) {
+      this(lease, workerId, outcome, transfer, Duration.ZERO);
+    }
+  }
 
   /**
    * A worker gives back a lease that it could not complete. Not answered. The controller leases the

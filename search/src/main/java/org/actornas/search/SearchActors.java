@@ -208,11 +208,13 @@ public record SearchActors(
             "recorder",
             run.withNext(DispatcherSelector.blocking()));
     parent.watch(recorder);
+    Device policyDevice = parts.policyDevice();
     Controller.Partners partners =
         new Controller.Partners(
             resources
                 .natives()
-                .open("policy", Device.CPU, () -> parts.strategy(resources.policy())),
+                .open(
+                    "policy", policyDevice, () -> parts.strategy(resources.policy(), policyDevice)),
             store,
             spawn(parent, MemoryBuffer.create(buffer.with(resources.buffer())), "buffer", run),
             recorder,

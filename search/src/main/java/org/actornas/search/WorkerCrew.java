@@ -179,7 +179,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
             .spawn(
                 Worker.create(
                     new WorkerDescription(name(number), device.text(), parts.corpusHash()),
-                    parts.workerSettings(),
+                    parts.workerSettings(device),
                     new Worker.Partners(
                         partners.controller(),
                         stores.computeIfAbsent(

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  *
  * @param libraries the folders that may contain its libraries
  * @param toolkits the folders that may contain its {@code nvvm/libdevice}
+ * @param programs the folders of PATH
  */
-record CudaFolders(List<Path> libraries, List<Path> toolkits) {
+record CudaFolders(List<Path> libraries, List<Path> toolkits, List<Path> programs) {
   /** The option in XLA_FLAGS that tells TensorFlow the folder of the toolkit. */
   static final String TOOLKIT_FLAG = "--xla_gpu_cuda_data_dir=";
 
@@ -49,7 +50,7 @@ record CudaFolders(List<Path> libraries, List<Path> toolkits) {
     for (Path toolkit : toolkits) {
       libraries.addAll(List.of(toolkit.resolve("lib"), toolkit.resolve("lib64")));
     }
-    return new CudaFolders(libraries, toolkits);
+    return new CudaFolders(libraries, toolkits, paths(environment, "PATH"));
   }
 
   private static List<Path> paths(Map<String, String> environment, String variable) {
@@ -70,19 +71,22 @@ record CudaFolders(List<Path> libraries, List<Path> toolkits) {
 
   /** Asks a Python for the folders of its packages; empty if it is missing or hangs. */
   static List<Path> pythonPath(String python) {
+    return paths(output(python, "-c", "import sys; print(*sys.path, sep='\\n')").stream());
+  }
+
+  /** Returns the lines that a command prints; none if it is missing or hangs. */
+  static List<String> output(String... command) {
     try {
       Process process =
-          new ProcessBuilder(python, "-c", "import sys; print(*sys.path, sep='\\n')")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
+          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
       if (process.waitFor(20, TimeUnit.SECONDS)) {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-          return paths(output.lines());
+          return output.lines().toList();
         }
       }
       process.destroyForcibly();
     } catch (IOException e) {
-      // without Python, pip has installed nothing
+      // the command is missing
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,11 @@ import java.util.stream.Stream;
  */
 record CudaToolkit(List<String> missing, Optional<Path> folder) {
   private static final String LIBDEVICE = "nvvm/libdevice/libdevice.10.bc";
+  private static final String ASSEMBLER = "ptxas";
+
+  /** The versions of the assembler that XLA takes: from 12 on, but for one that miscompiles. */
+  private static final Pattern USABLE =
+      Pattern.compile("\\bV(?!12\\.3\\.103\\b)(1[2-9]|[2-9]\\d)\\.");
 
   /** Each library comes after those that it links to. */
   static final List<String> LIBRARIES =
@@ -43,14 +49,26 @@ record CudaToolkit(List<String> missing, Optional<Path> folder) {
         missing.add(library + foundInstead(folders, library, loads));
       }
     }
-    Optional<Path> folder =
+    List<Path> withLibdevice =
         folders.toolkits().stream()
             .filter(toolkit -> Files.isRegularFile(toolkit.resolve(LIBDEVICE)))
-            .findFirst();
+            .toList();
+    Optional<Path> whole =
+        withLibdevice.stream().filter(toolkit -> hasAssembler(toolkit.resolve("bin"))).findFirst();
+    Optional<Path> folder = whole.or(() -> withLibdevice.stream().findFirst());
     if (folder.isEmpty()) {
       missing.add(LIBDEVICE);
     }
+    // Without the assembler, XLA would abort the process.
+    if (whole.isEmpty() && folders.programs().stream().noneMatch(CudaToolkit::hasAssembler)) {
+      missing.add("bin/" + ASSEMBLER + " of CUDA 12");
+    }
     return new CudaToolkit(missing, folder);
+  }
+
+  private static boolean hasAssembler(Path folder) {
+    return CudaFolders.output(folder.resolve(ASSEMBLER).toString(), "--version").stream()
+        .anyMatch(USABLE.asPredicate());
   }
 
   private static Stream<String> files(CudaFolders folders, String name) {

@@ -2,6 +2,9 @@ package org.actornas.tensorflow;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tensorflow.DeviceSpec;
+import org.tensorflow.Graph;
+import org.tensorflow.op.Ops;
 
 /**
  * A device on which graphs run: the CPU, or a GPU with a given index. Only a user's program can use
@@ -50,6 +53,16 @@ public record Device(String text) {
    */
   public String tensorFlowName() {
     return isGpu() ? "/device:GPU:" + tensorFlowIndex() : "/device:CPU:0";
+  }
+
+  /** Returns a builder that places its operations on this device. */
+  public Ops operations(Graph graph) {
+    return Ops.create(graph)
+        .withDevice(
+            DeviceSpec.newBuilder()
+                .deviceType(isGpu() ? DeviceSpec.DeviceType.GPU : DeviceSpec.DeviceType.CPU)
+                .deviceIndex(tensorFlowIndex())
+                .build());
   }
 
   @Override

@@ -15,6 +15,8 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_NewStatus;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SessionListDevices;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SetConfig;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.bytedeco.javacpp.BytePointer;
 import org.tensorflow.Graph;
@@ -75,10 +77,19 @@ public final class Devices {
   public static void firstRun(SessionSettings settings) {
     try (Graph graph = new Graph();
         Session session = settings.open(graph);
-        Result result = session.runner().fetch(Ops.create(graph).constant(0f)).run()) {
+        Feeds run = new Feeds(session);
+        Result result = constant(graph, settings).run(run)) {
       if (result.size() != 1) {
         throw new IllegalStateException("TensorFlow does not run a graph of one constant");
       }
     }
+  }
+
+  /** Each process has another constant, because a cached program would not start the compiler. */
+  private static Computation constant(Graph graph, SessionSettings settings) {
+    Ops tf = settings.device().operations(graph);
+    int ofProcess =
+        Objects.hash(ProcessHandle.current().pid(), ProcessHandle.current().info().startInstant());
+    return Computation.of(tf, settings.compiles(), List.of(tf.constant(ofProcess)), List.of());
   }
 }

@@ -1,8 +1,11 @@
 package org.actornas.tensorflow;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.tensorflow.Operand;
+import org.tensorflow.Output;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Tensor;
@@ -17,6 +20,7 @@ import org.tensorflow.types.TInt32;
 public final class Feeds implements AutoCloseable {
   private final Session.Runner runner;
   private final List<Tensor> opened = new ArrayList<>();
+  private final Map<Output<?>, Shape> shapes = new HashMap<>();
 
   public Feeds(Session session) {
     runner = session.runner();
@@ -46,8 +50,14 @@ public final class Feeds implements AutoCloseable {
 
   private Feeds feed(Operand<?> placeholder, Tensor tensor) {
     opened.add(tensor);
+    shapes.put(placeholder.asOutput(), tensor.shape());
     runner.feed(placeholder, tensor);
     return this;
+  }
+
+  /** Returns the shapes of those inputs that are fed. */
+  List<Shape> shapesOf(List<Output<?>> inputs) {
+    return inputs.stream().filter(shapes::containsKey).map(shapes::get).toList();
   }
 
   public Feeds fetch(Operand<?> tensor) {

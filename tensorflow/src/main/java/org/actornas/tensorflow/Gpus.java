@@ -24,6 +24,7 @@ public final class Gpus {
   private static final KernelCache KERNELS = new KernelCache();
 
   private static @Nullable CudaToolkit toolkit;
+  private static GpuMath chosenMath = GpuMath.FAST;
 
   private Gpus() {}
 
@@ -62,9 +63,21 @@ public final class Gpus {
   }
 
   /** Sets the precision of all GPUs. TensorFlow reads it only once. */
-  public static void choose(GpuMath math) {
+  public static synchronized void choose(GpuMath math) {
     var _ = NativeCache.require(); // JNA unpacks a library
     math.variables().forEach(CLibrary::setVariable);
+    chosenMath = math;
+    configureCompiler();
+  }
+
+  /** TensorFlow reads these variables when its first session opens, on any device. */
+  private static synchronized void configureCompiler() {
+    if (toolkit != null) {
+      List<CudaDriver.Model> gpus =
+          andCpu().stream().flatMap(device -> model(device).stream()).toList();
+      CompilerFlags.of(System.getenv(), toolkit, chosenMath, NativeCache.require(), gpus)
+          .forEach(CLibrary::setVariable);
+    }
   }
 
   private static synchronized CudaToolkit toolkit() {
@@ -74,7 +87,7 @@ public final class Gpus {
           CudaToolkit.load(
               CudaFolders.of(environment, CudaFolders.pythonPath("python3"), Path.of("/")),
               CLibrary::load);
-      CLibrary.setVariable("XLA_FLAGS", toolkit.flags(environment.getOrDefault("XLA_FLAGS", "")));
+      configureCompiler();
     }
     return toolkit;
   }
@@ -158,9 +171,14 @@ public final class Gpus {
   private static void applyLogLevel() {
     if (NativeLog.hidesInfo()) {
       var _ = loadTensorFlow();
-      NativeLibrary.getInstance("libtensorflow_framework.so.2")
+      NativeLibrary framework = NativeLibrary.getInstance("libtensorflow_framework.so.2");
+      framework
           .getFunction("_ZN4absl12lts_2023080214SetMinLogLevelENS0_18LogSeverityAtLeastE")
           .invokeVoid(new Object[] {1}); // warnings and errors
+      // XLA first tries to read a cached program as text, which protobuf would report as an error.
+      framework
+          .getFunction("_ZN6google8protobuf11LogSilencerC1Ev")
+          .invokeVoid(new Object[] {new byte[8]});
     }
   }
 }

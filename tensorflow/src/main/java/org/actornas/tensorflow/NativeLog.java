@@ -1,9 +1,12 @@
 package org.actornas.tensorflow;
 
 import com.sun.jna.Platform;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Hides TensorFlow's informational lines, unless TF_CPP_MIN_LOG_LEVEL is 0. */
 final class NativeLog {
+  private static final Set<Device> COMPILED_FOR = new HashSet<>();
   private static boolean hasRunGraph;
 
   private NativeLog() {}
@@ -21,8 +24,9 @@ final class NativeLog {
   }
 
   /**
-   * Provokes and drops the lines that TensorFlow prints at the first run of a graph. They come from
-   * a private copy of Abseil, whose level cannot be set.
+   * Provokes and drops the lines that TensorFlow prints at the first run of a graph, and at the
+   * first program that it compiles for a device. They come from a private copy of Abseil, whose
+   * level cannot be set.
    *
    * @param first the settings of the first session, which fix the threads of the process
    */
@@ -32,6 +36,9 @@ final class NativeLog {
       hasRunGraph = true;
       SessionSettings cpu = new SessionSettings(Device.CPU, first.intraOpThreads(), 1);
       CLibrary.filterErrors(() -> Devices.firstRun(cpu), NativeLog::withoutInfo);
+    }
+    if (first.compiles() && hidesInfo() && COMPILED_FOR.add(first.device())) {
+      CLibrary.filterErrors(() -> Devices.firstRun(first), NativeLog::withoutInfo);
     }
   }
 

@@ -19,9 +19,10 @@ import org.tensorflow.proto.RewriterConfig;
  *     On a CPU, the language model divides each minibatch among these threads, which changes the
  *     rounding
  * @param precision the precision of the language model. Other graphs always use float32
+ * @param compiles whether XLA compiles the steps of the language model and of the policy
  */
 public record SessionSettings(
-    Device device, int intraOpThreads, int interOpThreads, Precision precision) {
+    Device device, int intraOpThreads, int interOpThreads, Precision precision, boolean compiles) {
   /**
    * Makes TensorFlow run operations on the thread that calls the session. Any negative thread count
    * has this effect.
@@ -34,6 +35,12 @@ public record SessionSettings(
           "threads must be at least 1, but are %d (intra) and %d (inter)"
               .formatted(intraOpThreads, interOpThreads));
     }
+  }
+
+  /** Creates settings that compile only for a GPU. */
+  public SessionSettings(
+      Device device, int intraOpThreads, int interOpThreads, Precision precision) {
+    this(device, intraOpThreads, interOpThreads, precision, device.isGpu());
   }
 
   /** Creates settings for float32. */
@@ -62,7 +69,7 @@ public record SessionSettings(
    * to add their terms in a repeatable order.
    */
   public SessionSettings sequential() {
-    return new SessionSettings(device, intraOpThreads, 1, precision);
+    return new SessionSettings(device, intraOpThreads, 1, precision, compiles);
   }
 
   /**

@@ -34,6 +34,7 @@ class CudaToolkitTest {
   void cuda_is_found_where_its_installers_put_it(String libraries, String folder) throws Exception {
     install(libraries);
     create(folder + LIBDEVICE);
+    assembler(folder, "V12.6.85");
 
     CudaToolkit toolkit = load();
 
@@ -50,7 +51,7 @@ class CudaToolkitTest {
     install("usr/local/cuda/lib64");
     install("conda/lib");
 
-    assertThat(load().missing()).hasSize(1);
+    assertThat(load().missing()).hasSize(2);
     assertThat(loaded).allMatch(file -> file.startsWith(root.resolve("conda")));
   }
 
@@ -66,6 +67,29 @@ class CudaToolkitTest {
             "libcudnn.so.9 (found only libcudnn.so.8)",
             "libdevice.10.bc")
         .hasMessageNotContaining("libcudart");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "conda, V12.0.76, true",
+    "usr, V13.0.88, true",
+    "conda, V11.5.119, false",
+    "conda, V12.3.103, false",
+    "elsewhere, V12.6.85, false"
+  })
+  void a_machine_needs_an_assembler_that_the_compiler_takes(
+      String folder, String version, boolean suffices) throws IOException {
+    install("conda/lib");
+    create("conda" + LIBDEVICE);
+    assembler(folder, version);
+
+    assertThat(load().missing()).isEqualTo(suffices ? List.of() : List.of("bin/ptxas of CUDA 12"));
+  }
+
+  private void assembler(String folder, String version) throws IOException {
+    Path file = Files.createDirectories(root.resolve(folder + "/bin")).resolve("ptxas");
+    Files.writeString(file, "#!/bin/sh\necho Cuda compilation tools, " + version + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
   @Test
@@ -112,10 +136,16 @@ class CudaToolkitTest {
   private CudaToolkit load() {
     Map<String, String> environment =
         Map.of(
-            "CONDA_PREFIX", root + "/conda",
-            "CUDA_HOME", root + "/home",
-            "LD_LIBRARY_PATH", ":" + root + "/libraries",
-            "XLA_FLAGS", "--xla_gpu_cuda_data_dir=\"" + root + "/my toolkit\" --other");
+            "CONDA_PREFIX",
+            root + "/conda",
+            "CUDA_HOME",
+            root + "/home",
+            "PATH",
+            root + "/usr/bin",
+            "LD_LIBRARY_PATH",
+            ":" + root + "/libraries",
+            "XLA_FLAGS",
+            "--xla_gpu_cuda_data_dir=\"" + root + "/my toolkit\" --other");
     return CudaToolkit.load(
         CudaFolders.of(environment, List.of(root.resolve("site")), root),
         file -> Path.of(file).toFile().length() > 0 && loaded.add(Path.of(file)));

@@ -57,13 +57,15 @@ final class WorkLog {
   /**
    * @param current the work of the worker's lease, if it has one
    */
-  void log(Logger logger, Optional<Work> current, long now) {
+  void log(Logger logger, Optional<Work> current, boolean isCompiling, long now) {
     double passed = (double) Math.max(1, now - since);
     long newTokens = meters.tokens() - tokens;
     LogEvent.WORKER_PROGRESS.log(
         logger,
         worker,
-        doing(current, now - lastEnd > SHORT_WAIT.toNanos()),
+        isCompiling
+            ? "waits for the compiler"
+            : doing(current, now - lastEnd > SHORT_WAIT.toNanos()),
         tasks,
         Math.rint(100 * (double) (meters.busy().nanos(now) - busy) / passed) / 100,
         Optional.of(Math.round(1e9 * (double) newTokens / passed)).filter(speed -> speed > 0),

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.tensorflow.Compilations;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.LeasedTask;
 import org.actornas.worker.lease.TaskListener;
@@ -102,6 +104,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private record Meets(Consumer<WorkerCore> event, CompletableFuture<List<BlockDelta>> mean)
       implements Command {}
 
+  private record WarmedUp() implements Command {}
+
+  private record Compiled(long nanos) implements Command {}
+
   private record Initialized(LeasedTask task, List<BlockValue> blocks) implements Command {}
 
   private record Trained(LeasedTask task, Engine.Training training, Effort effort, Duration moving)
@@ -134,6 +140,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   /** When the engine finished its last task; initially, when the worker started. */
   private long idleSince;
 
+  /** How long the engine has waited for the compiler since the last result. */
+  private Duration compiling = Duration.ZERO;
+
   private Worker(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
@@ -160,7 +169,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     act();
   }
 
-  /** Creates the actor, which immediately requests work. */
+  /** Creates the actor, which requests work as soon as its engine is warm. */
   public static Behavior<WorkerProtocol> create(
       WorkerDescription description, WorkerSettings settings, Partners partners) {
     Behavior<Command> worker =
@@ -206,6 +215,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(FromEngine.class, told -> handle(() -> told.event().accept(core)))
         .onMessage(
             Initialized.class, done -> handle(() -> core.onInitialized(done.task(), done.blocks())))
+        .onMessage(WarmedUp.class, _ -> handle(this::onWarmedUp))
+        .onMessage(Compiled.class, compiled -> handle(() -> onCompiled(compiled.nanos())))
         .onMessage(Meets.class, meets -> handle(() -> onMeets(meets)))
         .onMessage(Trained.class, done -> handle(() -> onTrained(done)))
         .onMessage(Evaluated.class, done -> handle(() -> onEvaluated(done)))
@@ -222,6 +233,24 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private void onAnswer(WeightsProtocol.Answer answer) {
     transfer.answered(answer.request(), partners.nanoTime().getAsLong());
     core.onAnswer(answer);
+  }
+
+  private void onWarmedUp() {
+    compiling = Duration.ZERO; // no lease has waited
+    idleSince = partners.nanoTime().getAsLong();
+    core.onWarmedUp();
+  }
+
+  private void onCompiled(long nanos) {
+    LogEvent.WORKER_COMPILED.log(getContext().getLog(), description.id(), seconds(nanos));
+    compiling = compiling.plusNanos(nanos);
+    core.onCompiling(false);
+  }
+
+  private Duration takeCompiling() {
+    Duration taken = compiling;
+    compiling = Duration.ZERO;
+    return taken;
   }
 
   private void onMeets(Meets meets) {
@@ -265,7 +294,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void logProgress() {
-    workLog.log(getContext().getLog(), core.currentWork(), partners.nanoTime().getAsLong());
+    workLog.log(
+        getContext().getLog(),
+        core.currentWork(),
+        core.isCompiling(),
+        partners.nanoTime().getAsLong());
   }
 
   /** Converts to seconds, with millisecond precision. */
@@ -296,6 +329,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         case WorkerAction.Remind remind ->
             timers.startSingleTimer(remind.name(), new Due(remind.action()), remind.delay());
         case WorkerAction.Interrupt _ -> partners.engine().interrupt();
+        case WorkerAction.WarmUp _ -> warmUp();
         case WorkerAction.Compute compute -> compute(compute);
         case WorkerAction.Pull pull ->
             ask(
@@ -338,7 +372,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
           new ControllerProtocol.StepsTaken(steps.lease(), description.id(), steps.tally(), self);
       case WorkerAction.Report report ->
           new ControllerProtocol.WorkDone(
-              report.lease(), description.id(), report.outcome(), transfer.take());
+              report.lease(), description.id(), report.outcome(), transfer.take(), takeCompiling());
       case WorkerAction.GiveBack back ->
           new ControllerProtocol.WorkFailed(
               back.lease(), description.id(), back.reason(), back.lost());
@@ -372,7 +406,57 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             compute.task(),
             new EngineMailbox(getContext().getSelf(), partners),
             partners.nanoTime());
-    onEngine(compute.task(), engine -> call(engine, work, compute, listener));
+    CompilerWaits waits =
+        new CompilerWaits(getContext().getSelf(), partners.nanoTime(), Optional.of(listener));
+    onEngine(
+        compute.task(),
+        engine -> Compilations.observed(waits, () -> call(engine, work, compute, listener)));
+  }
+
+  private void warmUp() {
+    CompilerWaits waits =
+        new CompilerWaits(getContext().getSelf(), partners.nanoTime(), Optional.empty());
+    Function<Engine, Command> call =
+        engine -> {
+          engine.warmUp();
+          return new WarmedUp();
+        };
+    getContext()
+        .pipeToSelf(
+            partners
+                .engine()
+                .call(
+                    engine ->
+                        Compilations.observed(
+                            waits, () -> measuredCall(engine, call, new AtomicLong()))),
+            (_, _) -> new WarmedUp());
+  }
+
+  /** Reports the waits for the compiler, on the engine's thread. */
+  private static final class CompilerWaits implements Compilations.Observer {
+    private final ActorRef<Command> worker;
+    private final LongSupplier nanoTime;
+    private final Optional<TaskListener> task;
+    private long began;
+
+    CompilerWaits(ActorRef<Command> worker, LongSupplier nanoTime, Optional<TaskListener> task) {
+      this.worker = worker;
+      this.nanoTime = nanoTime;
+      this.task = task;
+    }
+
+    @Override
+    public void compilingBegins() {
+      task.ifPresent(TaskListener::stepsPause);
+      began = nanoTime.getAsLong();
+      worker.tell(new FromEngine(core -> core.onCompiling(true)));
+    }
+
+    @Override
+    public void compilingEnds() {
+      worker.tell(new Compiled(nanoTime.getAsLong() - began));
+      task.ifPresent(TaskListener::stepsResume);
+    }
   }
 
   private record EngineMailbox(ActorRef<Command> worker, Partners partners)

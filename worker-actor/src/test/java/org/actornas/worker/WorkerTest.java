@@ -52,6 +52,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.tensorflow.Compilations;
 import org.actornas.worker.engine.EdgeBlocks;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.WorkerSettings;
@@ -91,20 +92,23 @@ class WorkerTest {
     controller = kit.createTestProbe();
     store = kit.createTestProbe();
     owner = kit.createTestProbe();
-    worker =
-        kit.spawn(
-            Worker.create(
-                DESCRIPTION,
-                new WorkerSettings(TIMEOUT, Duration.ofMillis(500), Duration.ofMillis(800)),
-                new Worker.Partners(
-                    controller.ref(),
-                    store.ref(),
-                    new NativeCalls<>(() -> engine, nativeThread::add),
-                    new Worker.Meters(progress, busy, any -> 0, false),
-                    work -> EdgeBlocks.touchedBy(work.architectures()),
-                    owner.ref(),
-                    clock::get)));
+    worker = spawn(false);
     controller.expectMessage(new RequestWork(DESCRIPTION, Optional.empty(), worker));
+  }
+
+  private ActorRef<WorkerProtocol> spawn(boolean warmsUp) {
+    return kit.spawn(
+        Worker.create(
+            DESCRIPTION,
+            new WorkerSettings(TIMEOUT, Duration.ofMillis(500), Duration.ofMillis(800), warmsUp),
+            new Worker.Partners(
+                controller.ref(),
+                store.ref(),
+                new NativeCalls<>(() -> engine, nativeThread::add),
+                new Worker.Meters(progress, busy, any -> 0, false),
+                work -> EdgeBlocks.touchedBy(work.architectures()),
+                owner.ref(),
+                clock::get)));
   }
 
   @AfterEach
@@ -129,6 +133,25 @@ class WorkerTest {
     push.replyTo().tell(new Pushed(push.request(), true, Map.of(), push.outcome(), 10));
     controller.expectMessage(
         new WorkDone(TRAINING.id(), "worker-1", push.outcome().withoutCarry(), Duration.ZERO));
+  }
+
+  @Test
+  void a_result_reports_the_compiling_in_its_lease_but_not_that_before_the_first_request() {
+    engine.during =
+        () -> Compilations.during(() -> clock.addAndGet(Duration.ofSeconds(70).toNanos()));
+    worker = spawn(true);
+    nextCall().run();
+    controller.expectMessage(new RequestWork(DESCRIPTION, Optional.empty(), worker));
+    assertThat(clock).hasValue(Duration.ofSeconds(70).toNanos());
+
+    worker.tell(new LeaseGranted(TRAINING));
+    answerPull();
+    nextCall().run();
+    controller.expectMessageClass(RequestWork.class);
+    Push push = store.expectMessageClass(Push.class);
+    push.replyTo().tell(new Pushed(push.request(), true, Map.of(), push.outcome(), 10));
+
+    assertThat(controller.expectMessageClass(WorkDone.class).compiling()).hasSeconds(70);
   }
 
   @Test
@@ -388,6 +411,11 @@ class WorkerTest {
     @Override
     public List<BlockValue> initialValues() {
       return List.of(new BlockValue(OpenSupernet.DESCRIPTION, 0, new float[] {3}));
+    }
+
+    @Override
+    public void warmUp() {
+      during.run();
     }
 
     @Override

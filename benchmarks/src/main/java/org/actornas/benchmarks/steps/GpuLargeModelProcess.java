@@ -125,10 +125,10 @@ final class GpuLargeModelProcess {
     double stated =
         Double.parseDouble(
             STATED.matcher(String.join("\n", lines)).results().findFirst().orElseThrow().group(1));
-    GpuHostProcess.variable("peak_bytes").setLong(0, 0);
+    StandIn.variable("peak_bytes").setLong(0, 0);
     try (Engine engine = parts.engine(GPU, new AtomicLong())) {
       search(engine);
-      double inEpochs = GpuHostProcess.counter("peak_bytes") / GIB;
+      double inEpochs = StandIn.counter("peak_bytes") / GIB;
       for (int lease = 0; lease < 2; lease++) {
         train(engine, largest(), false, lease);
         if (config.recipe().lstm() != LstmSize.NONE) {
@@ -136,7 +136,7 @@ final class GpuLargeModelProcess {
         }
       }
       train(engine, largest(), false, 2, true);
-      double peak = GpuHostProcess.counter("peak_bytes") / GIB;
+      double peak = StandIn.counter("peak_bytes") / GIB;
       return row("GPU memory on a stand-in for CUDA")
           .with("GiB in the epochs", inEpochs)
           .with("GiB at the peak", peak)

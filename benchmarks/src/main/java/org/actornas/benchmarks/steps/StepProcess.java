@@ -124,7 +124,7 @@ public final class StepProcess implements AutoCloseable {
   private final SharedModel model;
   private final SearchStrategy architectures;
   private final Minibatch minibatch;
-  private float[] carry;
+  private final float[] carry;
   private long counter;
 
   /**
@@ -273,14 +273,13 @@ public final class StepProcess implements AutoCloseable {
   }
 
   private void train() {
-    advance(model.train(nextCell(), minibatch, carry, LEARNING_RATE, counter));
+    advance(model.train(nextCell(), minibatch, LEARNING_RATE, counter));
   }
 
   private void advance(TrainingStep step) {
     if (!step.applied()) {
       throw new IllegalStateException("A training step was dropped, so its time is wrong.");
     }
-    carry = step.carry();
   }
 
   private void evaluate() {

@@ -20,6 +20,7 @@ import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 import org.actornas.controller.team.ModelLease;
+import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
@@ -235,7 +236,16 @@ public final class ControllerCore<W> {
    * @param transfer how long the worker has waited for the store since its last result
    */
   public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
+    onDone(new ControllerProtocol.WorkDone(lease, workerId, outcome, transfer), now);
+  }
+
+  /** Handles a result, for which the worker may have waited for the compiler. */
+  public void onDone(ControllerProtocol.WorkDone done, long now) {
     this.now = now;
+    LeaseId lease = done.lease();
+    String workerId = done.workerId();
+    Outcome outcome = done.outcome();
+    schedule.finals().budget().compiled(done.compiling(), schedule.phase());
     Optional<Report> failed = schedule.loop().suspectFailure(outcome);
     if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
       proceed();
@@ -246,7 +256,11 @@ public final class ControllerCore<W> {
     if (task.isPresent()) {
       desk.ended(task.get(), workerId, failed.isEmpty(), now);
       scaling
-          .finished(new TaskResult(task.get(), workerId, units.converted(outcome)), transfer, now)
+          .finished(
+              new TaskResult(task.get(), workerId, units.converted(outcome)),
+              done.transfer(),
+              done.compiling().isPositive(),
+              now)
           .forEach(this::count);
       proceed();
     }
@@ -344,7 +358,7 @@ public final class ControllerCore<W> {
     switch (asked.purpose()) {
       case TRAINING -> {
         if (schedule.loop().admits(asked)) { // a stale step may have made this epoch the last
-          happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
+          happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases(desk.devices())));
         }
       }
       case STEP -> {

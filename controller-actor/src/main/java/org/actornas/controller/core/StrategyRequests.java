@@ -18,6 +18,9 @@ final class StrategyRequests<W> {
   /** The number of the last update that the strategy was told to begin, or -1. */
   private long prepared = -1;
 
+  /** The cells that the buffer has given for that update. */
+  private List<Architecture> remembered = List.of();
+
   /** Whether a request to the strategy or the memory buffer is pending. */
   boolean isOpen() {
     return open.isPresent();
@@ -32,8 +35,11 @@ final class StrategyRequests<W> {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }
     Next.Update update = (Next.Update) next;
-    return update.remembered() == 0
-        ? new ControllerAction.Learn<>(update.results(), List.of())
+    if (update.remembered() == 0) {
+      return new ControllerAction.Learn<>(update.results(), List.of());
+    }
+    return isPrepared(update.counter())
+        ? new ControllerAction.Learn<>(update.results(), remembered)
         : new ControllerAction.Remember<>(update.counter(), update.remembered());
   }
 
@@ -64,6 +70,7 @@ final class StrategyRequests<W> {
       return new ControllerAction.Learn<>(update.results(), architectures);
     }
     prepared = ((Next.Preparation) asked).counter();
+    remembered = architectures;
     return new ControllerAction.Prepare<>(architectures);
   }
 

@@ -1,10 +1,15 @@
 package org.actornas.controller.finals;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToIntFunction;
@@ -38,6 +43,13 @@ public final class StageBudget {
 
   private final SearchSettings settings;
   private final Queue<Double> latestPaces = new ArrayDeque<>();
+
+  /** The seconds that the average worker has waited for the compiler, by phase. */
+  private final Map<Phase, Double> compiling = new EnumMap<>(Phase.class);
+
+  /** The same for each lease of a model, by the time of the search at its end. */
+  private final NavigableMap<Double, Double> compilingOfModels = new TreeMap<>();
+
   private Effort effort = Effort.NONE;
   private int workers = 1;
   private long architectures;
@@ -77,6 +89,19 @@ public final class StageBudget {
     architectures = sampled;
     effort = spent;
     workers = Math.max(1, present);
+  }
+
+  /**
+   * Notes a worker's wait for the compiler, which takes from the budget but is no part of a pace.
+   */
+  public void compiled(Duration wait, Phase phase) {
+    if (wait.isPositive()) {
+      double seconds = wait.toMillis() / 1e3 / workers;
+      compiling.merge(phase, seconds, Double::sum);
+      if (phase == Phase.FINALS) {
+        compilingOfModels.merge(spent(), seconds, Double::sum);
+      }
+    }
   }
 
   int candidates() {
@@ -149,7 +174,11 @@ public final class StageBudget {
 
   /** The time of a step, if the latest round of a plan has ended after so many. */
   double paceSince(FinalsPlan plan, double steps) {
-    return Math.max(SHORTEST_STEP, (spent() - plan.plannedAt()) / steps);
+    double waited =
+        compilingOfModels.tailMap(plan.plannedAt()).values().stream()
+            .mapToDouble(Double::doubleValue)
+            .sum();
+    return Math.max(SHORTEST_STEP, without(waited, spent() - plan.plannedAt()) / steps);
   }
 
   void notePace(StageRound ended) {
@@ -217,6 +246,14 @@ public final class StageBudget {
   }
 
   private double spent(Phase phase) {
-    return effort.nanos().getOrDefault(phase, 0L) / 1e9;
+    return without(
+        compiling.getOrDefault(phase, 0.0), effort.nanos().getOrDefault(phase, 0L) / 1e9);
+  }
+
+  /**
+   * Workers compile at different times, so the wait is an estimate. A pace of 0 would plan no end.
+   */
+  private static double without(double waited, double seconds) {
+    return Math.max(seconds - waited, seconds / 20);
   }
 }

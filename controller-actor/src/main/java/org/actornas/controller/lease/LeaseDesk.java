@@ -467,6 +467,11 @@ public final class LeaseDesk<W> {
     return faults.trustedWorkers();
   }
 
+  /** The devices of all workers. */
+  public List<String> devices() {
+    return workers.all().stream().map(worker -> worker.description.device()).toList();
+  }
+
   public boolean isPaused() {
     return paused;
   }

@@ -21,7 +21,7 @@ public record Parallelism(
     TeamRules teams) {
 
   /** Moving this many bytes takes a tenth of a second at 10 Gbit/s. */
-  private static final long LARGE = 125_000_000;
+  public static final long LARGE = 125_000_000;
 
   /** Whether moving the weights will take long. This counts only until it is measured. */
   public boolean hasLargeWeights() {

@@ -30,12 +30,13 @@ final class IndependentTrials implements Scaling {
   }
 
   @Override
-  public int planLeases() {
+  public int planLeases(List<String> devices) {
     throw new IllegalStateException("independent trials have no shared training");
   }
 
   @Override
-  public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+  public List<TaskResult> finished(
+      TaskResult result, Duration transfer, boolean hasCompiled, long now) {
     time.waited(transfer, Limit.Cause.TRANSFER);
     return List.of(result);
   }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.actornas.controller.finals.StagesLeft;
@@ -277,13 +278,22 @@ final class ParallelTraining implements Scaling {
   }
 
   @Override
-  public int planLeases() {
+  public int planLeases(List<String> devices) {
     int trainers = costs.usual().isEmpty() ? Math.max(fastWorkers(), expected) : fastWorkers();
-    int length =
-        plan.leaseLength(
-            parallelism.isElastic()
-                ? Math.min(parallelism.sizeWith(trainers), plan.trainers())
-                : 1);
+    int size =
+        Math.min(
+            parallelism.sizeWith(trainers),
+            parallelism.isElastic() ? plan.trainers() : PhasePlan.MOST);
+    boolean hasGpus =
+        (parallelism.isElastic() && !devices.isEmpty())
+            ? devices.stream().allMatch(device -> device.startsWith("gpu"))
+            : parallelism.lengths().expectsGpus();
+    // The leases of a supernet's program follow times instead.
+    OptionalInt onGpus =
+        hasGpus && !parallelism.lengths().followTime()
+            ? plan.leaseLengthOnGpus(size)
+            : OptionalInt.empty();
+    int length = onGpus.orElseGet(() -> plan.leaseLength(parallelism.isElastic() ? size : 1));
     if (length != minibatchesPerLease) {
       LogEvent.LEASES_RESIZED.log(log.get(), schedule.epoch(), length);
       minibatchesPerLease = length;
@@ -303,19 +313,20 @@ final class ParallelTraining implements Scaling {
 
   /** The results of training count when their round ends. */
   @Override
-  public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+  public List<TaskResult> finished(
+      TaskResult result, Duration transfer, boolean hasCompiled, long now) {
     Task task = result.task();
     // the tallies have had the waiting of a model's training
     time.waited(
         task instanceof Task.ModelTraining ? Duration.ZERO : transfer, Limit.Cause.TRANSFER);
     if (task instanceof Task.ModelTraining leg) {
       long untrained = ((Outcome.Evaluated) result.outcome()).untrained();
-      boolean isWhole = times.finished(leg, now) || untrained == 0;
+      boolean isWhole = (times.finished(leg, now) || untrained == 0) && !hasCompiled;
       double left = (double) untrained / Math.max(1, leg.until() - leg.finalist().done());
       closing.finished(leg, isWhole ? 1 - left : 0, now);
       teams.finished(task, transfer, isWhole, now);
     }
-    OptionalLong took = speeds.finished(task, result.worker(), transfer, now);
+    OptionalLong took = speeds.finished(task, result.worker(), transfer, hasCompiled, now);
     if (task instanceof Task.Training) {
       took.ifPresent(nanos -> costs.finished(task, nanos, transfer));
       round.finished(result, now);

@@ -1,6 +1,7 @@
 package org.actornas.controller.scaling;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Parallelism;
 import org.actornas.protocol.work.DataParallel;
@@ -108,6 +109,23 @@ record PhasePlan(
         Math.max(
             Math.ceil(perWorker / parallelism.lengths().longest()), Math.rint(perWorker / length));
     return Math.max(shortest, (int) Math.ceil(perWorker / fullRounds));
+  }
+
+  /**
+   * Returns the minibatches of a GPU's lease, whose steps take less time than moving its weights.
+   * Each worker gets its whole share of the epoch, so the weights leave the GPU about once for each
+   * checkpoint. The result is empty if a lease need not be so long.
+   */
+  OptionalInt leaseLengthOnGpus(int workers) {
+    int longest = parallelism.lengths().longestOnGpu();
+    if (longest == 0 || (workers > 1 && parallelism.weightsBytes() < Parallelism.LARGE)) {
+      return OptionalInt.empty();
+    }
+    int share = Math.ceilDiv(settings.shared().minibatches(), workers);
+    return OptionalInt.of(
+        Math.max(
+            settings.shared().minibatchesPerLease(),
+            Math.ceilDiv(share, Math.max(1, Math.ceilDiv(share, longest)))));
   }
 
   /**

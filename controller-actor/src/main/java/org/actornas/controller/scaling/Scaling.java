@@ -35,15 +35,20 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
   /** Notes the number of workers of the nodes that work on the search, or prepare for it. */
   default void expect(int workers) {}
 
-  /** Chooses the minibatches in each lease of the shared training that is planned now. */
-  int planLeases();
+  /**
+   * Chooses the minibatches in each lease of the shared training that is planned now.
+   *
+   * @param devices those of the workers that are present
+   */
+  int planLeases(List<String> devices);
 
   /**
    * Takes a result. Returns the results that count now, in order.
    *
    * @param transfer how long the worker has waited for the store
+   * @param hasCompiled whether it has waited for the compiler, so that its time says nothing
    */
-  List<TaskResult> finished(TaskResult result, Duration transfer, long now);
+  List<TaskResult> finished(TaskResult result, Duration transfer, boolean hasCompiled, long now);
 
   /**
    * Begins the next round of shared training if this one is over. Returns its results in task

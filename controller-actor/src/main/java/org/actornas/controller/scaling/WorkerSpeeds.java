@@ -85,14 +85,16 @@ final class WorkerSpeeds {
   }
 
   /**
-   * Returns how long the worker has needed; empty if it was not the last to get the task.
+   * Returns how long the worker has needed; empty if it was not the last to get the task, or has
+   * compiled.
    *
    * @param transfer how long it has waited for the store
    */
-  OptionalLong finished(Task task, String worker, Duration transfer, long now) {
+  OptionalLong finished(
+      Task task, String worker, Duration transfer, boolean hasCompiled, long now) {
     Start start = starts.remove(task.id());
     Long before = lastResults.put(worker, now);
-    if (start == null || !start.worker().equals(worker)) {
+    if (start == null || !start.worker().equals(worker) || hasCompiled) {
       return OptionalLong.empty();
     }
     // a lease arrives while its worker finishes the one before

@@ -9,13 +9,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.DoubleStream;
+import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Parallelism;
 import org.actornas.controller.lease.SmallParallelism;
+import org.actornas.controller.team.TeamRules;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.work.Work;
 import org.actornas.strategies.proposal.Results;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ParallelTrainingTest {
@@ -39,6 +42,31 @@ class ParallelTrainingTest {
         .hasSize(3 * TimedWorkers.STEPS + 8)
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.worker")
         .isEqualTo(one.history);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 0, 500, 240",
+    "1, 0, 100, 80",
+    "2, 500000000, 500, 120",
+    "2, 0, 500, 2",
+    "1, 0, 0, 2"
+  })
+  void a_gpu_keeps_its_weights_for_its_whole_share_of_an_epoch(
+      int workers, long bytes, int longest, int minibatches) {
+    Parallelism gpus =
+        new Parallelism(
+            workers,
+            0,
+            false,
+            new LeaseLengths(8, Duration.ZERO, 1000, longest, true),
+            false,
+            bytes,
+            new TeamRules(1, false, 0));
+
+    assertThat(new TimedWorkers(gpus, AUTO, 1, 1).run(1).training)
+        .isNotEmpty()
+        .allSatisfy(lease -> assertThat(lease.architectures()).hasSize(minibatches));
   }
 
   @Test

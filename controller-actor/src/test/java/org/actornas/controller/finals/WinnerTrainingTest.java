@@ -2,8 +2,10 @@ package org.actornas.controller.finals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -22,6 +24,7 @@ import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.WinnerRules;
+import org.actornas.runs.results.Effort;
 import org.junit.jupiter.api.Test;
 
 class WinnerTrainingTest {
@@ -58,6 +61,21 @@ class WinnerTrainingTest {
             ResultRules.USUAL,
             new FinalsRules(new FinalsPlan.Limits(1, 0, 1, 300), rules)),
         new StageBudget(SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(3, 1, 0))));
+  }
+
+  @Test
+  void the_wait_for_the_compiler_is_no_part_of_a_pace() {
+    StageBudget budget =
+        new StageBudget(SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(3, 1, 0)));
+    FinalsPlan plan = new FinalsPlan(1, 900, 900, 300);
+    budget.review(Effort.NONE.lasting(Map.of(Phase.FINALS, 5_000_000_000L)), 2, 0);
+    budget.compiled(Duration.ofSeconds(20), Phase.FINALS);
+    budget.compiled(Duration.ofSeconds(20), Phase.FINALS);
+
+    budget.review(Effort.NONE.lasting(Map.of(Phase.FINALS, 30_000_000_000L)), 2, 0);
+
+    assertThat(budget.spent()).isEqualTo(30);
+    assertThat(budget.paceSince(plan, 100)).isEqualTo(0.1);
   }
 
   /** Does the oldest task, and returns the stage that a checkpoint restores. */

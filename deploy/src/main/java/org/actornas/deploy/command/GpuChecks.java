@@ -6,6 +6,7 @@ import java.util.Locale;
 import org.actornas.languagemodel.model.ProbeStep;
 import org.actornas.languagemodel.training.model.DefaultProbe;
 import org.actornas.search.text.FailureText;
+import org.actornas.tensorflow.Compile;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuException;
@@ -28,8 +29,9 @@ final class GpuChecks {
 
   private GpuChecks() {}
 
-  static List<Check> of(Device device, GpuMath math, Precision precision) {
-    SessionSettings session = new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision);
+  static List<Check> of(Device device, GpuMath math, Compile compile, Precision precision) {
+    SessionSettings session =
+        new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision, compile.on(device));
     SessionSettings core = SessionSettings.singleThreaded();
     try {
       List<Check> checks = new ArrayList<>();

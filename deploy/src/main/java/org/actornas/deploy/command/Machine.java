@@ -139,7 +139,10 @@ final class Machine {
       wanted.stream()
           .filter(device -> device.isGpu() || precision == Precision.BFLOAT16)
           .distinct()
-          .forEach(device -> checks.addAll(GpuChecks.of(device, config.gpuMath(), precision)));
+          .forEach(
+              device ->
+                  checks.addAll(
+                      GpuChecks.of(device, config.gpuMath(), config.compile(), precision)));
       return List.copyOf(checks);
     } catch (NativeCache.UnusableCacheException e) {
       return List.of(Check.bad("native cache", String.valueOf(e.getMessage())));

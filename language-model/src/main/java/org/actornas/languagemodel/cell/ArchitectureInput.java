@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +12,7 @@ import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.ops.Activations;
 import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.languagemodel.ops.TensorList;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Operation;
@@ -31,6 +33,7 @@ public final class ArchitectureInput implements Wiring {
   private final Scalars edges; // the ids of their incoming edges, [N-1]
   private final Operand<TInt32> averaged; // the n nodes whose mean is the cell's output, [n]
   private final Operand<TFloat32> share; // 1 / n, a scalar
+  private final Operand<TFloat32> shares; // for a compiled loop: that of each node, [N]
 
   /**
    * The slot that holds each node's gradient in the backward pass, [N]. All leaves share the extra
@@ -56,7 +59,7 @@ public final class ArchitectureInput implements Wiring {
     }
 
     /** Makes the scalars available in a loop. */
-    List<Operand<TInt32>> in(TimeLoop loop) {
+    List<Operand<TInt32>> in(TimeStep loop) {
       return each.stream().map(loop::invariant).toList();
     }
   }
@@ -68,6 +71,7 @@ public final class ArchitectureInput implements Wiring {
     this.edges = Scalars.create(tf, nodes - 1);
     this.averaged = tf.placeholder(TInt32.class);
     this.share = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+    this.shares = tf.placeholder(TFloat32.class);
     this.gradientSlots = Scalars.create(tf, nodes);
     this.addedSlots = Scalars.create(tf, nodes - 1);
   }
@@ -78,8 +82,7 @@ public final class ArchitectureInput implements Wiring {
    * @param depth the number of its first nodes that count. The others get no gradient
    */
   public Feeds feed(Feeds feeds, RecurrentCell cell, int depth) {
-    int[] averagedNodes =
-        new RecurrentCell(cell.architecture().first(2 * depth - 1), cell.output()).averaged();
+    int[] averagedNodes = averaged(cell, depth);
     int[] slots = IntStream.range(0, nodes).toArray();
     for (int node : averagedNodes) {
       slots[node] = nodes;
@@ -100,8 +103,21 @@ public final class ArchitectureInput implements Wiring {
             IntStream.range(1, nodes).map(n -> CellBlocks.edgeId(cell.parent(n), n)).toArray())
         .vector(averaged, averagedNodes)
         .scalar(share, 1f / averagedNodes.length)
+        .array(shares, Shape.of(nodes), shares(cell, depth))
         .vector(gradientSlots.vector(), slots)
         .vector(addedSlots.vector(), added);
+  }
+
+  private static int[] averaged(RecurrentCell cell, int depth) {
+    return new RecurrentCell(cell.architecture().first(2 * depth - 1), cell.output()).averaged();
+  }
+
+  /** Returns the share of each node in the output of a cell's first nodes. */
+  static float[] shares(RecurrentCell cell, int depth) {
+    int[] averaged = averaged(cell, depth);
+    float[] shares = new float[cell.nodes()];
+    Arrays.stream(averaged).forEach(node -> shares[node] = 1f / averaged.length);
+    return shares;
   }
 
   /** Returns the ids of the edges that connect nodes 1 to N-1 to their parents. */
@@ -112,12 +128,6 @@ public final class ArchitectureInput implements Wiring {
   @Override
   public int nodes() {
     return nodes;
-  }
-
-  /** Returns one group per node, because the parents are unknown when the graph is built. */
-  @Override
-  public List<List<Integer>> groups() {
-    return IntStream.range(0, nodes).mapToObj(List::of).toList();
   }
 
   @Override
@@ -133,24 +143,30 @@ public final class ArchitectureInput implements Wiring {
   }
 
   @Override
-  public Values values(TimeLoop loop) {
-    return new FoundValues(loop);
+  public Values values(TimeStep loop) {
+    return loop.scope().isCompiled() ? selected(loop).values() : new FoundValues(loop);
   }
 
   @Override
-  public Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean) {
-    return new FoundGradients(loop, dMean);
+  public Gradients gradients(TimeStep loop, Operand<TFloat32> dMean) {
+    return loop.scope().isCompiled()
+        ? selected(loop).gradients(dMean)
+        : new FoundGradients(loop, dMean);
+  }
+
+  private SelectedNodes selected(TimeStep loop) {
+    return SelectedNodes.in(loop, nodes, activations.vector(), parents.vector(), shares);
   }
 
   /** Stores node values in a list, so that parents can be looked up at run time. */
   private final class FoundValues implements Values {
-    private final TimeLoop loop;
+    private final TimeStep loop;
     private final Ops tf;
     private final List<Operand<TInt32>> choices;
     private final List<Operand<TInt32>> parentNodes;
     private TensorList values;
 
-    FoundValues(TimeLoop loop) {
+    FoundValues(TimeStep loop) {
       this.loop = loop;
       this.tf = loop.tf();
       this.choices = activations.in(loop);
@@ -189,7 +205,7 @@ public final class ArchitectureInput implements Wiring {
     private final List<Operand<TInt32>> added;
     private TensorList gradients;
 
-    FoundGradients(TimeLoop loop, Operand<TFloat32> dMean) {
+    FoundGradients(TimeStep loop, Operand<TFloat32> dMean) {
       this.tf = loop.tf();
       this.choices = activations.in(loop);
       this.parentNodes = parents.in(loop);

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
-import org.actornas.languagemodel.cell.TimeLoop.Sequences;
 import org.actornas.languagemodel.ops.Factors;
 import org.actornas.languagemodel.ops.MatrixAxis;
-import org.jspecify.annotations.Nullable;
+import org.actornas.languagemodel.scan.Scan;
+import org.actornas.languagemodel.scan.Sequences;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
@@ -31,17 +30,7 @@ public final class BackwardPass {
 
   private final Recurrence cell;
   private final ForwardPass forward;
-  private final TimeLoop loop;
-  private final Ops body;
-  private final MatrixAxis rows;
-
-  // tensors of the loop's body:
-  private final ForwardPass.Trace trace;
-  private final Wiring.Gradients gradients;
-  private final @Nullable LoopVariable<TFloat32> dMemory; // from step t+1 to node 0
-  private final Operand<TFloat32> dRead; // of what the recurrent matrix has read, [H, B]
-  private final List<Operand<TFloating>> dz = new ArrayList<>(); // by group, [k C, B] each
-  private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
+  private final Scan<CellStepGradients> scan;
 
   /**
    * The gradients of the weights and inputs of the recurrence.
@@ -63,68 +52,29 @@ public final class BackwardPass {
   public BackwardPass(ForwardPass forward, Operand<TFloat32> dStates) {
     this.cell = forward.cell();
     this.forward = forward;
-    this.loop = TimeLoop.backward(cell.scope(), forward.steps());
-    this.body = loop.tf();
-    this.rows = MatrixAxis.rows(body);
-    this.trace = forward.replay(loop);
-
-    // The gradient of h_t comes from step t+1 and from the output.
-    LoopVariable<TFloat32> fromNext = loop.variable(forward.zeros());
-    this.dMemory = cell.hasMemory() ? loop.variable(forward.zeros()) : null;
-    Operand<TFloat32> dState =
-        body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
-    this.gradients =
-        cell.wiring().gradients(loop, cell.normClip().gradient(body, dState, trace.state()));
-
-    for (int group = cell.matrices().size() - 1; group > 0; group--) {
-      InputGradient dParent = backpropagate(group);
-      gradients.addToParent(group, dParent.through(), dParent.viaHighway());
-    }
-    InputGradient dPrevious = backpropagate(0);
-    List<Operand<TFloat32>> terms = new ArrayList<>(dPrevious.viaHighway());
-    if (dMemory != null) {
-      var _ = dMemory.update(terms.remove(0));
-    }
-    this.dRead = dPrevious.through();
-    terms.add(0, forward.previousState().apply(loop, dRead));
-    var _ = fromNext.update(body.math.addN(terms));
+    CellStep step = forward.scan().step();
+    Operand<TFloat32> dOutputs = cell.transposeSteps(dStates);
+    this.scan =
+        forward
+            .scan()
+            .backward(
+                forward.scan().last().stream()
+                    .<Operand<TFloat32>>map(cell.scope().tf()::zerosLike)
+                    .toList(),
+                step.traced(),
+                (loop, fromNext, replay) ->
+                    new CellStepGradients(
+                        cell,
+                        loop,
+                        step.trace(loop, replay),
+                        fromNext,
+                        loop.current(dOutputs),
+                        forward.previousState()));
   }
 
-  /**
-   * The terms of the gradient of a group's input, [H, B] each.
-   *
-   * @param through the term {@code W dz}
-   * @param viaHighway the term of each node's highway connection; empty for plain nodes
-   */
-  private record InputGradient(Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {}
-
-  /**
-   * Backpropagates through a group's nodes. The caller must visit the groups from last to first.
-   */
-  private InputGradient backpropagate(int group) {
-    List<Operand<TFloat32>> parts = new ArrayList<>();
-    List<Operand<TFloat32>> viaHighway = new ArrayList<>();
-    List<Integer> nodes = cell.wiring().groups().get(group);
-    for (int i = nodes.size() - 1; i >= 0; i--) {
-      int node = nodes.get(i);
-      Operand<TFloat32> dv = gradients.value(node);
-      if (node == 0 && dMemory != null) {
-        dv = body.math.add(dv, dMemory.value());
-      }
-      NodeEquations.Gradient gradient =
-          cell.equations().gradient(body, gradients, node, dv, trace.nodes().get(node));
-      dValues.put(node, gradient.value());
-      parts.addAll(0, gradient.z());
-      viaHighway.addAll(gradient.viaHighway());
-    }
-    Operand<TFloating> joined = loop.factor(rows.join(parts)); // [k C, B]
-    dz.add(0, joined);
-    return new InputGradient(cell.matrices().get(group).backward(loop, joined), viaHighway);
-  }
-
-  /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
+  /** Records the gradients of the nodes' values, [T, H, B] each. The pass must not be compiled. */
   public Sequences<TFloat32> valueGradients() {
-    return loop.collect(List.copyOf(dValues.values()));
+    return scan.collect(scan.step().dValues());
   }
 
   /**
@@ -134,14 +84,13 @@ public final class BackwardPass {
   Gradients weightGradients() {
     Ops tf = cell.scope().tf();
     Sequences<TFloating> parents = forward.parents();
-    Sequences<TFloating> dzByStep = loop.collect(dz);
+    Sequences<TFloating> dzByStep = scan.collect(scan.step().dz());
     List<Operand<TFloating>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
     List<StateFactor.Gradients> factors = List.of();
-    for (int group = 0; group < dz.size(); group++) {
+    for (int group = 0; group < cell.matrices().size(); group++) {
       // Copy one group at a time, so that its product is likely to find the copy in the cache.
-      Ops inTurn =
-          tf.withControlDependencies(group == 0 ? dzByStep.list().handle() : copies.get(group - 1));
+      Ops inTurn = tf.withControlDependencies(group == 0 ? dzByStep.end() : copies.get(group - 1));
       List<Integer> nodes = cell.wiring().groups().get(group);
       int width = nodes.size() * cell.equations().parts() * cell.hidden(); // k C
       // Columns are faster to copy, but the product must then transpose them. The first group's
@@ -149,7 +98,7 @@ public final class BackwardPass {
       boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
       Operand<TFloating> read = parents.get(inTurn, group);
       if (group == 0) {
-        factors = forward.previousState().gradients(tf, read, loop, dRead);
+        factors = forward.previousState().gradients(tf, read, () -> scan.all(scan.step().dRead()));
       }
       Operand<TFloating> p = cell.tokenColumns(read, cell.hidden());
       Operand<TFloating> ofGroup = dzByStep.get(inTurn, group);

@@ -24,24 +24,27 @@ import org.tensorflow.types.TInt32;
  * @param tokens the matches of each input, [B, T, M]
  * @param kinds their patterns and distances, [B, T, M]
  * @param withoutWindow 1 for each stream that has no window, [B, 1, 1]; empty if all have one
+ * @param links what the search of one minibatch leaves for the next
  */
 record CopySources(
     Operand<TInt32> recent,
     Operand<TInt32> tokens,
     Operand<TInt32> kinds,
-    Optional<Operand<TFloat32>> withoutWindow)
+    Optional<Operand<TFloat32>> withoutWindow,
+    LinkedText.Cache links)
     implements PartInput {
   static CopySources create(Ops tf) {
     return new CopySources(
         tf.placeholder(TInt32.class),
         tf.placeholder(TInt32.class),
         tf.placeholder(TInt32.class),
-        Optional.of(tf.placeholder(TFloat32.class)));
+        Optional.of(tf.placeholder(TFloat32.class)),
+        new LinkedText.Cache());
   }
 
   @Override
   public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int window, int vocabulary) {
-    Matches found = new Matches(minibatch, shard, window, vocabulary);
+    Matches found = new Matches(minibatch, shard, window, vocabulary, links);
     int streams = shard.streams();
     Shape ofMatches = Shape.of(streams, minibatch.steps(), Copying.MATCHES);
     float[] hidden = new float[streams];
@@ -108,7 +111,8 @@ record CopySources(
         whole(tf, from(tf, text, before + 1 - Copying.RECENT)),
         whole(tf, tf.math.mul(tokens, exists)),
         whole(tf, tf.math.mul(kinds, exists)),
-        Optional.empty());
+        Optional.empty(),
+        new LinkedText.Cache());
   }
 
   /** Compares single tokens, and then joins the bits of neighbours into patterns of 2, 4 and 8. */

@@ -35,7 +35,7 @@ final class CopyingPart extends PartModel {
   }
 
   @Override
-  PartInput fed(Ops tf) {
+  PartInput fed(Ops tf, int paddedTo) {
     return CopySources.create(tf);
   }
 

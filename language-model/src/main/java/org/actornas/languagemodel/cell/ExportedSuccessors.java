@@ -151,7 +151,8 @@ final class ExportedSuccessors {
             tf.math.greater(votes, tf.constant(0f)),
             tf.math.add(tokens, tf.constant(1)),
             tf.constant(0)),
-        tf.stack(features, Stack.axis(2L)));
+        tf.stack(features, Stack.axis(2L)),
+        0);
   }
 
   private Operand<TFloat32> ofLength(Operand<TFloat32> table, Operand<TFloat32> lengths) {

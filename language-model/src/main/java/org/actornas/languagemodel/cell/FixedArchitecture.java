@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.ops.Activations;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -59,7 +60,7 @@ public final class FixedArchitecture implements Wiring {
   }
 
   @Override
-  public Values values(TimeLoop loop) {
+  public Values values(TimeStep loop) {
     Ops tf = loop.tf();
     Map<Integer, Operand<TFloat32>> values = new HashMap<>();
     return new Values() {
@@ -92,7 +93,7 @@ public final class FixedArchitecture implements Wiring {
   }
 
   @Override
-  public Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean) {
+  public Gradients gradients(TimeStep loop, Operand<TFloat32> dMean) {
     Ops tf = loop.tf();
     Operand<TFloat32> dAveraged =
         averaged.length == 1 ? dMean : tf.math.mul(dMean, tf.constant(1f / averaged.length));

@@ -8,6 +8,7 @@ import org.actornas.languagemodel.ops.CellWeights;
 import org.actornas.languagemodel.ops.Factors;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.languagemodel.ops.WeightSpec;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Minibatch;
@@ -48,7 +49,7 @@ final class InputGate extends PartModel {
   }
 
   @Override
-  PartInput fed(Ops tf) {
+  PartInput fed(Ops tf, int paddedTo) {
     return new Steepness(tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())));
   }
 
@@ -108,7 +109,7 @@ final class InputGate extends PartModel {
     }
 
     @Override
-    public Operand<TFloat32> apply(TimeLoop loop, Operand<TFloat32> state) {
+    public Operand<TFloat32> apply(TimeStep loop, Operand<TFloat32> state) {
       return loop.tf().math.mul(state, loop.current(gates));
     }
 

@@ -46,7 +46,7 @@ final class LayerPart extends PartModel {
   }
 
   @Override
-  PartInput fed(Ops tf) {
+  PartInput fed(Ops tf, int paddedTo) {
     return NOTHING;
   }
 

@@ -47,8 +47,9 @@ public final class LookupPart extends PartModel {
   }
 
   @Override
-  PartInput fed(Ops tf) {
-    return new LookupSources(tf.placeholder(TInt32.class), tf.placeholder(TFloat32.class));
+  PartInput fed(Ops tf, int paddedTo) {
+    return new LookupSources(
+        tf.placeholder(TInt32.class), tf.placeholder(TFloat32.class), paddedTo);
   }
 
   @Override

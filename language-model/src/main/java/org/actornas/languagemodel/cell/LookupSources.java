@@ -18,12 +18,15 @@ import org.tensorflow.types.TInt32;
  *
  * @param tokens ids plus 1, and 0 for no token: [T*B, K]
  * @param features [T*B, K, F]
+ * @param paddedTo the least number of matches that the tensors have room for
  */
-record LookupSources(Operand<TInt32> tokens, Operand<TFloat32> features) implements PartInput {
+record LookupSources(Operand<TInt32> tokens, Operand<TFloat32> features, int paddedTo)
+    implements PartInput {
   @Override
   public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int matches, int vocabulary) {
-    Successors found = new Successors(minibatch, shard, matches, vocabulary);
-    Shape shape = Shape.of((long) minibatch.steps() * shard.streams(), Successors.offered(matches));
+    int columns = Successors.offered(Math.max(matches, paddedTo));
+    Successors found = new Successors(minibatch, shard, matches, vocabulary, columns);
+    Shape shape = Shape.of((long) minibatch.steps() * shard.streams(), columns);
     return feeds ->
         feeds
             .array(tokens, shape, found.tokens)

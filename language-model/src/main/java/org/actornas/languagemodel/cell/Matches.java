@@ -4,8 +4,6 @@ import static org.actornas.languagemodel.cell.Copying.MATCHES;
 import static org.actornas.languagemodel.cell.Copying.RECENT;
 
 import java.nio.IntBuffer;
-import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.PartKind;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.text.corpus.Minibatch;
@@ -47,6 +45,10 @@ public final class Matches {
    * @param window 0 to find nothing
    */
   public Matches(Minibatch minibatch, Shard shard, int window, int vocabulary) {
+    this(minibatch, shard, window, vocabulary, new LinkedText.Cache());
+  }
+
+  Matches(Minibatch minibatch, Shard shard, int window, int vocabulary, LinkedText.Cache links) {
     int steps = minibatch.steps();
     this.recent = new int[shard.streams() * (RECENT - 1 + steps)];
     this.tokens = new int[shard.streams() * steps * MATCHES];
@@ -54,7 +56,7 @@ public final class Matches {
     if (window > 0) {
       shard.inPieces(
           rows -> {
-            Finder finder = new Finder(minibatch, window, vocabulary);
+            Finder finder = new Finder(minibatch, window, vocabulary, links);
             rows.forEach(row -> finder.find(shard.from() + row, row));
           });
     }
@@ -69,64 +71,74 @@ public final class Matches {
   private final class Finder {
     private final Minibatch minibatch;
     private final int window;
-    private final int[] text; // of one stream
-    private final int[] earlier; // the previous place of the same token in the text, or -1
-    private final int[] latest; // the last place of each token
+    private final int vocabulary;
+    private final LinkedText.Cache links;
     private final int[] ranks = new int[MATCHES]; // of one input's matches, the highest first
     private int found;
 
-    Finder(Minibatch minibatch, int window, int vocabulary) {
+    // of one stream:
+    private int[] text = {};
+    private int[] earlier = {};
+    private int visible; // the first place that the stream may copy from
+
+    Finder(Minibatch minibatch, int window, int vocabulary, LinkedText.Cache links) {
       this.minibatch = minibatch;
       this.window = window;
-      int longest =
-          IntStream.range(0, minibatch.batch())
-              .map(stream -> minibatch.history().window(stream).limit())
-              .max()
-              .orElse(0);
-      this.text = new int[before(Math.min(window, longest + 1)) + minibatch.steps()];
-      this.earlier = new int[text.length];
-      this.latest = new int[vocabulary + 1];
+      this.vocabulary = vocabulary;
+      this.links = links;
     }
 
     void find(int stream, int row) {
       int steps = minibatch.steps();
-      int length = RECENT - 1 + steps;
-      read(stream);
-      System.arraycopy(text, text.length - length, recent, row * length, length);
+      int start = read(stream);
+      int copied = Math.min(RECENT - 1, start - visible) + steps;
+      System.arraycopy(
+          text, start + steps - copied, recent, (row + 1) * (RECENT - 1 + steps) - copied, copied);
       boolean hasWindow = !minibatch.withoutWindow().get(stream);
       for (int step = 0; hasWindow && step < steps; step++) {
-        match(text.length - steps + step, (row * steps + step) * MATCHES);
+        match(start + step, (row * steps + step) * MATCHES);
       }
     }
 
-    private void read(int stream) {
-      int before = text.length - minibatch.steps();
+    /** Turns to a stream, and returns the place of its first input. */
+    private int read(int stream) {
       IntBuffer history = minibatch.history().window(stream);
-      int known = Math.min(before, history.limit());
-      history.get(history.limit() - known, text, before - known, known);
+      int known = Math.min(before(window), history.limit());
+      Minibatch.Place start =
+          minibatch.history().inText(stream).orElseGet(() -> joined(stream, history, known));
+      LinkedText linked =
+          links.covering(
+              stream,
+              start.text(),
+              start.index() - known,
+              start.index() + minibatch.steps(),
+              vocabulary);
+      text = linked.tokens;
+      earlier = linked.earlier;
+      visible = linked.placeOf(start.index() - known);
+      return linked.placeOf(start.index());
+    }
+
+    /** Copies the last tokens of a history and the inputs into one text. */
+    private Minibatch.Place joined(int stream, IntBuffer history, int known) {
+      int[] whole = new int[known + minibatch.steps()];
+      history.get(history.limit() - known, whole, 0, known);
       for (int step = 0; step < minibatch.steps(); step++) {
-        text[before + step] = minibatch.inputs()[step * minibatch.batch() + stream];
+        whole[known + step] = minibatch.inputs()[step * minibatch.batch() + stream];
       }
-      Arrays.fill(text, 0, before - known, 0);
-      Arrays.fill(earlier, 0, before - known, -1);
-      Arrays.fill(latest, -1);
-      for (int at = before - known; at < text.length; at++) {
-        int token = ++text[at];
-        earlier[at] = latest[token];
-        latest[token] = token == 0 ? -1 : at;
-      }
+      return new Minibatch.Place(whole, known);
     }
 
     /** Writes the matches of the input at a place of the text. */
     private void match(int now, int first) {
-      int oldest = Math.max(1, now - window);
+      int oldest = Math.max(visible, now - window);
       found = 0;
       for (int at = earlier[now]; at >= oldest; at = earlier[at]) {
         offer(now, at);
       }
       // The contexts that differ in their last token have lower patterns.
-      int start = found < MATCHES ? earlier[now - 1] : -1;
-      for (int at = start; at + 1 >= oldest; at = earlier[at]) {
+      int start = found < MATCHES && now > visible ? earlier[now - 1] : -1;
+      for (int at = start; at >= visible && at + 1 >= oldest; at = earlier[at]) {
         if (text[at + 1] != text[now]) {
           offer(now, at + 1);
         }
@@ -146,6 +158,7 @@ public final class Matches {
         // 1 if the tokens are equal and not 0. A branch would often be predicted wrongly.
         pattern = 2 * pattern + ((((token ^ text[now - back]) - 1) & -token) >>> 31);
       }
+      pattern &= -1 << Math.max(0, CONTEXT - 1 - (at - visible));
       int rank = pattern * SPAN + SPAN - (now - at);
       if (found == MATCHES && rank < ranks[MATCHES - 1]) {
         return;

@@ -3,6 +3,7 @@ package org.actornas.languagemodel.cell;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +13,13 @@ import java.util.function.Function;
 import org.actornas.languagemodel.form.PartKind;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.Mixture;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Minibatch;
+import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -29,13 +32,30 @@ import org.tensorflow.types.TInt32;
 public final class PartInputs {
   private final Map<PartKind, PartInput> inputs = new EnumMap<>(PartKind.class);
 
+  /** What was prepared for the latest minibatch, by part and size. Empty if nothing is kept. */
+  private final Optional<Map<List<?>, Consumer<Feeds>>> prepared;
+
+  private @Nullable Minibatch latest;
+
+  private PartInputs(PartInputs other) {
+    inputs.putAll(other.inputs);
+    this.prepared = Optional.of(new HashMap<>());
+  }
+
   private PartInputs(Parts parts, BiFunction<PartKind, Integer, PartInput> input) {
     parts.sizes().forEach((part, size) -> inputs.put(part, input.apply(part, size)));
+    this.prepared = Optional.empty();
   }
 
   /** Creates placeholders for the parts of a graph. */
-  static PartInputs create(Ops tf, Parts parts) {
-    return new PartInputs(parts, (part, size) -> PartModel.of(part).fed(tf));
+  static PartInputs create(GraphScope scope, Parts parts) {
+    return new PartInputs(
+        parts, (part, size) -> PartModel.of(part).fed(scope.tf(), scope.isCompiled() ? size : 0));
+  }
+
+  /** Returns inputs that keep what they have prepared for a minibatch. They are not thread-safe. */
+  PartInputs remembering() {
+    return new PartInputs(this);
   }
 
   /**
@@ -57,10 +77,21 @@ public final class PartInputs {
   }
 
   Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, Parts used, int vocabulary) {
-    return inputs.entrySet().stream()
-        .map(
-            part -> part.getValue().prepare(shard, minibatch, used.size(part.getKey()), vocabulary))
-        .reduce(feeds -> {}, Consumer::andThen);
+    if (prepared.isPresent() && (latest == null || !latest.isSame(minibatch))) {
+      prepared.get().clear();
+      latest = minibatch;
+    }
+    Map<List<?>, Consumer<Feeds>> known = prepared.orElseGet(HashMap::new);
+    Consumer<Feeds> all = _ -> {};
+    for (Map.Entry<PartKind, PartInput> part : inputs.entrySet()) {
+      int size = used.size(part.getKey());
+      all =
+          all.andThen(
+              known.computeIfAbsent(
+                  List.of(part.getKey(), size),
+                  _ -> part.getValue().prepare(shard, minibatch, size, vocabulary)));
+    }
+    return all;
   }
 
   /** Builds the layers that the parts have at one place of the model. */

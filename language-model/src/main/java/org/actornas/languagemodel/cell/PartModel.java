@@ -91,8 +91,12 @@ public abstract class PartModel {
   /** The kernels that this part adds to a GPU's training step of T time steps. */
   public abstract double launches(int size, int steps);
 
-  /** Adds the part to a graph that is fed minibatches, and may be fed another size each time. */
-  abstract PartInput fed(Ops tf);
+  /**
+   * Adds the part to a graph that is fed minibatches, and may be fed another size each time.
+   *
+   * @param paddedTo all sizes up to this one get tensors of the same shapes
+   */
+  abstract PartInput fed(Ops tf, int paddedTo);
 
   /**
    * Adds the part to an exported graph.

@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.List;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.StateScaling;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.ops.CellWeights;
 import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.MatrixAxis;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;

@@ -1,6 +1,7 @@
 package org.actornas.languagemodel.cell;
 
 import java.util.Map;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
@@ -16,7 +17,7 @@ public interface StateFactor {
   record Gradients(Operand<TFloat32> words, Map<String, Operand<TFloat32>> weights) {}
 
   /** Multiplies the state or its gradient by the factors of step t, in the body of a loop. */
-  Operand<TFloat32> apply(TimeLoop loop, Operand<TFloat32> state);
+  Operand<TFloat32> apply(TimeStep loop, Operand<TFloat32> state);
 
   /**
    * Backpropagates through the factors of all steps.

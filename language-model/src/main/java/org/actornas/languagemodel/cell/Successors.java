@@ -37,13 +37,22 @@ public final class Successors {
   public final float[] features;
 
   private final int offered;
+  private final int columns;
 
   /**
    * @param matches 0 to find nothing
    */
   public Successors(Minibatch minibatch, Shard shard, int matches, int vocabulary) {
+    this(minibatch, shard, matches, vocabulary, offered(matches));
+  }
+
+  /**
+   * @param columns K, which may leave room for more tokens than are offered
+   */
+  Successors(Minibatch minibatch, Shard shard, int matches, int vocabulary, int columns) {
+    this.columns = columns;
     this.offered = offered(matches);
-    this.tokens = new int[minibatch.steps() * shard.streams() * offered];
+    this.tokens = new int[minibatch.steps() * shard.streams() * columns];
     this.features = new float[tokens.length * FEATURES];
     if (matches > 0) {
       shard.inPieces(
@@ -112,7 +121,7 @@ public final class Successors {
         int found =
             index.match(
                 text, TextIndex.CONTEXT - 1 + step, ranks[step], place, successors, lengths);
-        offer(found, (step * shard.streams() + row) * offered);
+        offer(found, (step * shard.streams() + row) * columns);
       }
     }
 

@@ -3,6 +3,7 @@ package org.actornas.languagemodel.cell;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.languagemodel.form.Parts;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
@@ -31,15 +32,31 @@ public record TextInput(
     PartInputs parts) {
 
   /** Creates placeholders for a model. */
-  public static TextInput create(Ops tf, WeightsShape shape) {
+  public static TextInput create(GraphScope scope, WeightsShape shape) {
+    return create(
+        scope,
+        shape,
+        scope
+            .tf()
+            .placeholder(
+                TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, shape.state()))));
+  }
+
+  /** Creates placeholders for a model whose initial state is in the graph. */
+  public static TextInput create(GraphScope scope, WeightsShape shape, Operand<TFloat32> carry) {
+    Ops tf = scope.tf();
     return new TextInput(
         shape,
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar())),
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
-        tf.placeholder(
-            TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, shape.state()))),
-        PartInputs.create(tf, shape.parts()));
+        carry,
+        PartInputs.create(scope, shape.parts()));
+  }
+
+  /** Returns an input that searches the text only once for all models that read a minibatch. */
+  public TextInput remembering() {
+    return new TextInput(shape, steps, tokens, targets, carry, parts.remembering());
   }
 
   /**
@@ -66,7 +83,7 @@ public record TextInput(
    */
   public void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state, Parts used) {
     prepare(shard, minibatch, used).accept(feeds);
-    feedState(feeds, shard, state);
+    feeds.array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
   }
 
   /** Computes all that depends on the text alone. Returns the action that feeds it. */
@@ -79,10 +96,6 @@ public record TextInput(
                     .scalar(steps, minibatch.steps())
                     .vector(tokens, shard.tokens(minibatch.inputs()))
                     .vector(targets, shard.tokens(minibatch.targets())));
-  }
-
-  public void feedState(Feeds feeds, Shard shard, float[] state) {
-    feeds.array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
   }
 
   /** Reshapes [T*B, columns] to [T, B, columns]. */

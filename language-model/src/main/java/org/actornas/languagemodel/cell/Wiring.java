@@ -2,13 +2,15 @@ package org.actornas.languagemodel.cell;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** Supplies each node's parent and activation to the TensorFlow graph. */
-public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
+public sealed interface Wiring permits ArchitectureInput, CellsInput, FixedArchitecture {
 
   /** The number of nodes, N. */
   int nodes();
@@ -16,9 +18,12 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
   /**
    * Partitions the nodes into groups. The nodes of a group have the same input, so one matrix
    * multiplication serves them all. The first group contains only node 0, whose input is the
-   * previous hidden state. Every later group takes its input from a node in an earlier group.
+   * previous hidden state. Every later group takes its input from a node in an earlier group. By
+   * default, each node is a group, because the parents are unknown when the graph is built.
    */
-  List<List<Integer>> groups();
+  default List<List<Integer>> groups() {
+    return IntStream.range(0, nodes()).mapToObj(List::of).toList();
+  }
 
   /**
    * Returns the parents that a node may have, each with a scalar: 1 if the node reads it, or else
@@ -27,7 +32,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
   Map<Integer, Operand<TFloat32>> parents(Ops tf, int node);
 
   /** Returns the node values of one time step, which are empty at first. */
-  Values values(TimeLoop loop);
+  Values values(TimeStep loop);
 
   /**
    * Returns the initial node gradients for backpropagating through one time step. The cell's output
@@ -36,7 +41,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
    *
    * @param dMean the gradient of the cell's output before norm clipping, [H, B]
    */
-  Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean);
+  Gradients gradients(TimeStep loop, Operand<TFloat32> dMean);
 
   /** The values of the nodes in one time step, [H, B] each. */
   interface Values {

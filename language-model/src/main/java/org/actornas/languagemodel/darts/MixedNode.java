@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.languagemodel.cell.NodeEquations;
-import org.actornas.languagemodel.cell.Tape;
-import org.actornas.languagemodel.cell.TimeLoop;
 import org.actornas.languagemodel.form.Activation;
 import org.actornas.languagemodel.ops.Activations;
+import org.actornas.languagemodel.scan.Tape;
+import org.actornas.languagemodel.scan.TimeLoop;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -105,11 +105,11 @@ final class MixedNode {
   /** Backpropagates the gradient of the node's value, [1, H, B], in the body of a backward loop. */
   Gradient gradient(TimeLoop loop, Tape tape, Operand<TFloat32> dv) {
     Ops tf = loop.tf();
-    Operand<TFloat32> dm = highway == null ? dv : tf.math.mul(dv, tape.replay(highway.gate()));
+    Operand<TFloat32> dm = highway == null ? dv : tf.math.mul(dv, tape.of(highway.gate()));
     List<Operand<TFloat32>> terms = new ArrayList<>();
     List<Operand<TFloat32>> dWeights = new ArrayList<>();
     for (Activation activation : Activation.values()) {
-      Operand<TFloat32> y = tape.replay(activated.get(terms.size()));
+      Operand<TFloat32> y = tape.of(activated.get(terms.size()));
       Operand<TFloat32> dy =
           tf.math.mul(dm, loop.invariant(weights.byActivation.get(terms.size())));
       terms.add(Activations.gradient(tf, activation, y, dy));
@@ -122,10 +122,9 @@ final class MixedNode {
     }
     Operand<TFloat32> dKept = tf.math.sub(dv, dm);
     return new Gradient(
-        tf.concat(List.of(du, tf.math.mul(dKept, tape.replay(highway.change()))), tf.constant(1)),
+        tf.concat(List.of(du, tf.math.mul(dKept, tape.of(highway.change()))), tf.constant(1)),
         Optional.of(tf.math.mul(dKept, loop.invariant(weights.sum))),
-        tf.math.add(
-            dw, tf.expandDims(innerProducts(tf, dKept, tape.replay(parents)), tf.constant(1))));
+        tf.math.add(dw, tf.expandDims(innerProducts(tf, dKept, tape.of(parents)), tf.constant(1))));
   }
 
   /** The inner product of each pair of matrices, [k]. */

@@ -6,13 +6,14 @@ import java.util.Map;
 import org.actornas.languagemodel.cell.BackwardPass;
 import org.actornas.languagemodel.cell.PreviousState;
 import org.actornas.languagemodel.cell.Recurrence;
-import org.actornas.languagemodel.cell.Tape;
 import org.actornas.languagemodel.cell.TextInput;
-import org.actornas.languagemodel.cell.TimeLoop;
-import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
 import org.actornas.languagemodel.cell.Unrolling;
 import org.actornas.languagemodel.ops.HiddenNormClip;
 import org.actornas.languagemodel.ops.MatrixAxis;
+import org.actornas.languagemodel.scan.Sequences;
+import org.actornas.languagemodel.scan.Tape;
+import org.actornas.languagemodel.scan.TimeLoop;
+import org.actornas.languagemodel.scan.TimeLoop.LoopVariable;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -149,8 +150,7 @@ public final class MixedPass implements Unrolling {
                   body,
                   body.math.add(
                       fromNext.get(0).value(), back.current(cell.transposeSteps(dStates))),
-                  new HiddenNormClip.Clipped(
-                      tape.replay(state.state()), tape.replay(state.scale())));
+                  new HiddenNormClip.Clipped(tape.of(state.state()), tape.of(state.scale())));
       Operand<TFloat32> dValues = body.math.mul(dMean, back.invariant(shares));
       for (int node = mixed.nodes() - 1; node > 0; node--) {
         List<Output<TFloat32>> split =
@@ -170,7 +170,7 @@ public final class MixedPass implements Unrolling {
         dPrevious = body.math.add(dPrevious, single(body, first.viaHighway().get()));
       }
       var _ = fromNext.get(0).update(dPrevious);
-      TimeLoop.Sequences<TFloat32> allDz = back.collect(dz);
+      Sequences<TFloat32> allDz = back.collect(dz);
       return new BackwardPass.Gradients(
           ofMatrices(allDz),
           cell.scope().factor(cell.tokenRows(allDz.get(tf, 0), columns)),
@@ -178,8 +178,7 @@ public final class MixedPass implements Unrolling {
           Map.of(
               MixedCell.WEIGHTS, summed(body.concat(dWeights, body.constant(0)), mixed.weights()),
               MixedCell.SHARES,
-                  summed(
-                      MixedNode.innerProducts(body, dMean, tape.replay(values)), mixed.shares())));
+                  summed(MixedNode.innerProducts(body, dMean, tape.of(values)), mixed.shares())));
     }
 
     private MixedNode.Gradient gradient(int node, Operand<TFloat32> dv) {
@@ -190,10 +189,10 @@ public final class MixedPass implements Unrolling {
     }
 
     /** One product for all time steps is faster than a sum of large matrices over the steps. */
-    private List<Operand<TFloat32>> ofMatrices(TimeLoop.Sequences<TFloat32> allDz) {
+    private List<Operand<TFloat32>> ofMatrices(Sequences<TFloat32> allDz) {
       int rows = mixed.nodes() * cell.hidden();
       Ops forward = loop.tf();
-      TimeLoop.Sequences<TFloat32> multiplied =
+      Sequences<TFloat32> multiplied =
           loop.collect(
               List.of(single(forward, read), forward.reshape(values, forward.array(rows, -1))));
       Operand<TFloat32> allValues =

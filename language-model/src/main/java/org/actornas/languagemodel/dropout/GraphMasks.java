@@ -1,11 +1,9 @@
 package org.actornas.languagemodel.dropout;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.tensorflow.Feeds;
@@ -14,9 +12,7 @@ import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -28,12 +24,14 @@ public final class GraphMasks {
   private final Ops tf;
   private final Dropouts rates;
   private final WeightsShape shape;
-  private final List<Operand<TInt32>> seeds = new ArrayList<>();
+  private final Operand<TInt32> seeds; // two for each mask
+  private int masks;
 
   public GraphMasks(Ops tf, Dropouts rates, WeightsShape shape) {
     this.tf = tf;
     this.rates = rates;
     this.shape = shape;
+    this.seeds = tf.placeholder(TInt32.class);
   }
 
   /** Draws one [H, C] mask with the rate 0.5. It is the same on all devices. */
@@ -73,8 +71,8 @@ public final class GraphMasks {
   }
 
   private Operand<TFloat32> mask(float rate, int rows, int columns) {
-    Operand<TInt32> seed = tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(2)));
-    seeds.add(seed);
+    Operand<TInt32> seed = tf.slice(seeds, tf.array(2 * masks), tf.array(2));
+    masks++;
     Operand<TFloat32> uniform = tf.random.statelessRandomUniform(tf.array(rows, columns), seed);
     return tf.select(
         tf.math.less(uniform, tf.constant(rate)), tf.constant(0f), tf.constant(1 / (1 - rate)));
@@ -83,6 +81,6 @@ public final class GraphMasks {
   /** Feeds the seeds of a step. The same {@code counter} always gives the same masks. */
   public void feed(Feeds feeds, CounterRandom random, long counter) {
     RandomGenerator draws = random.at(Purpose.DROPOUT, counter);
-    seeds.forEach(seed -> feeds.vector(seed, new int[] {draws.nextInt(), draws.nextInt()}));
+    feeds.vector(seeds, IntStream.generate(draws::nextInt).limit(2L * masks).toArray());
   }
 }

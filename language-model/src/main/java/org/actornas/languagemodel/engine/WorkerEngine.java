@@ -3,15 +3,21 @@ package org.actornas.languagemodel.engine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.ChoiceGraph;
+import org.actornas.languagemodel.graph.LeaseState;
 import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.languagemodel.model.DeviceDeltas;
 import org.actornas.languagemodel.model.SharedNetwork;
 import org.actornas.languagemodel.speed.TimeCost;
@@ -83,6 +89,11 @@ public final class WorkerEngine implements Engine {
   }
 
   @Override
+  public void warmUp() {
+    model.warmUp(training.at(0, steps), validation.at(0, steps));
+  }
+
+  @Override
   public void install(List<BlockValue> blocks) {
     model.write(blocks);
   }
@@ -94,20 +105,16 @@ public final class WorkerEngine implements Engine {
     }
     DeviceDeltas deltas = model.deviceDeltas().orElseThrow();
     base.forEach(block -> deltas.mark(block.name()));
-    return Training.of(
-        work,
-        trainMinibatches(work, listener),
-        base,
-        block -> deltas.take(block.name(), work.inRound()));
+    listener.stepsBegin();
+    Outcome.Trained outcome = trainMinibatches(work, listener);
+    listener.stepsEnd();
+    return Training.of(work, outcome, base, block -> deltas.take(block.name(), work.inRound()));
   }
 
   private Outcome.Trained trainMinibatches(Work.TrainShared work, Listener listener) {
     StreamCursor cursor = work.cursor();
     int position = cursor.position();
-    float[] resumed = model.resume(cursor.carry());
-    float[] carry = resumed.length == 0 ? zeroState(training) : resumed;
-    double lossSum = 0;
-    int dropped = 0;
+    model.resume(cursor.carry());
     long step = work.firstStep();
     int minibatches = work.architectures().size();
     int begun = 0;
@@ -117,7 +124,7 @@ public final class WorkerEngine implements Engine {
       }
       if (position + steps > training.length()) {
         position = 0;
-        carry = zeroState(training);
+        model.state().forget();
       }
       model.limitDepth(settings.depthAt(step));
       RecurrentCell cell = settings.cells().cell(architecture);
@@ -127,22 +134,18 @@ public final class WorkerEngine implements Engine {
         model.announce(
             settings.cells().cell(work.architectures().get(begun)), () -> training.at(next, steps));
       }
-      TrainingStep done =
-          work.mixture().isEmpty()
-              ? model.train(cell, minibatch, carry, work.learningRate(), step++)
-              : model.trainMixture(
-                  work.mixture(), cell, minibatch, carry, work.learningRate(), step++);
-      position += steps;
-      carry = done.carry();
-      if (done.applied()) {
-        lossSum += done.loss();
+      if (work.mixture().isEmpty()) {
+        model.enqueue(cell, minibatch, work.learningRate(), step++);
       } else {
-        dropped++;
+        model.enqueueMixture(work.mixture(), cell, minibatch, work.learningRate(), step++);
       }
+      position += steps;
       progress.addAndGet((long) training.batch() * steps);
     }
-    StreamCursor next = new StreamCursor(cursor.id(), position, model.suspend(carry));
-    return new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next);
+    LeaseState.Totals totals = model.state().totals();
+    StreamCursor next = new StreamCursor(cursor.id(), position, model.suspend());
+    return new Outcome.Trained(
+        totals.loss() / (minibatches - totals.dropped()), minibatches, totals.dropped(), next);
   }
 
   @Override
@@ -153,22 +156,32 @@ public final class WorkerEngine implements Engine {
     model.limitDepth(settings.depthAt(work.minibatch()));
     List<Report> reports = new ArrayList<>();
     List<Double> gradients = new ArrayList<>();
-    for (Architecture architecture : work.architectures()) {
-      if (reports.size() == work.architectures().size() - 1) {
+    boolean withChoices = settings.evaluatesChoices() && work.mixture().isEmpty();
+    for (List<RecurrentCell> cells :
+        work.architectures().stream()
+            .map(settings.cells()::cell)
+            .gather(Gatherers.windowFixed(withChoices ? 1 : model.cellsAtOnce()))
+            .toList()) {
+      if (reports.size() + cells.size() == work.architectures().size()) {
         listener.nearlyDone();
       }
-      RecurrentCell cell = settings.cells().cell(architecture);
-      if (settings.evaluatesChoices() && work.mixture().isEmpty()) {
+      if (withChoices) {
+        RecurrentCell cell = cells.getFirst();
         ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
         reports.add(charged(cell, rewarded(cell, Math.exp(scored.loss()))));
         gradients.addAll(
             time.map(cost -> cost.chargedGradients(cell, scored.gradients()))
                 .orElse(scored.gradients()));
       } else {
-        double perplexity = model.evaluate(cell, minibatch, zeroState(validation)).perplexity();
-        reports.add(charged(cell, rewarded(cell, perplexity)));
+        Iterator<MinibatchScore> scores =
+            model
+                .evaluate(
+                    cells, minibatch, Collections.nCopies(cells.size(), zeroState(validation)))
+                .iterator();
+        cells.forEach(
+            cell -> reports.add(charged(cell, rewarded(cell, scores.next().perplexity()))));
       }
-      progress.addAndGet(minibatch.targets().length);
+      progress.addAndGet((long) cells.size() * minibatch.targets().length);
     }
     if (!work.mixture().isEmpty()) {
       RecurrentCell like = settings.cells().cell(work.architectures().get(0));
@@ -226,19 +239,12 @@ public final class WorkerEngine implements Engine {
         isNearlyDone = true;
         listener.nearlyDone();
       }
-      // Copies of a cell have the same state at the same minibatch.
-      Map<List<Object>, MinibatchScore> known = new HashMap<>();
+      Map<Integer, MinibatchScore> scores = scoreNext(round, race, cells, text, carries);
       for (int cell : round) {
-        model.limitDepth(settings.depthAt(race.next(cell)));
-        MinibatchScore evaluation =
-            known.computeIfAbsent(
-                List.of(cells.get(cell), race.next(cell)),
-                any ->
-                    model.evaluate(cells.get(cell), text.get(race.next(cell)), carries.get(cell)));
+        MinibatchScore evaluation = Objects.requireNonNull(scores.get(cell));
         race.add(cell, evaluation.totalLoss());
         carries.set(cell, evaluation.carry());
         tokens += evaluation.tokens();
-        progress.addAndGet(evaluation.tokens());
       }
     }
     return new Outcome.Evaluated(
@@ -250,6 +256,49 @@ public final class WorkerEngine implements Engine {
             .toList(),
         tokens / cells.size(),
         weightsVersion);
+  }
+
+  /**
+   * Scores each cell of a round on its next minibatch. Returns the scores by the cells' numbers.
+   */
+  private Map<Integer, MinibatchScore> scoreNext(
+      List<Integer> round,
+      Race race,
+      List<RecurrentCell> cells,
+      List<Minibatch> text,
+      List<float[]> carries) {
+    // Copies of a cell have the same state at the same minibatch.
+    Map<Integer, Map<RecurrentCell, List<Integer>>> byMinibatch =
+        round.stream()
+            .collect(
+                Collectors.groupingBy(
+                    race::next,
+                    TreeMap::new,
+                    Collectors.groupingBy(cells::get, LinkedHashMap::new, Collectors.toList())));
+    Map<Integer, MinibatchScore> scores = new HashMap<>();
+    byMinibatch.forEach(
+        (next, distinct) -> {
+          Minibatch minibatch = text.get(next);
+          model.limitDepth(settings.depthAt(next));
+          for (List<List<Integer>> call :
+              distinct.values().stream()
+                  .gather(Gatherers.windowFixed(model.cellsAtOnce()))
+                  .toList()) {
+            List<Integer> firsts = call.stream().map(List::getFirst).toList();
+            List<MinibatchScore> scored =
+                model.evaluate(
+                    firsts.stream().map(cells::get).toList(),
+                    minibatch,
+                    firsts.stream().map(carries::get).toList());
+            for (int i = 0; i < call.size(); i++) {
+              for (int copy : call.get(i)) {
+                scores.put(copy, scored.get(i));
+                progress.addAndGet(minibatch.targets().length);
+              }
+            }
+          }
+        });
+    return scores;
   }
 
   @Override

@@ -7,11 +7,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
@@ -116,15 +117,25 @@ public final class BestCellFolder {
       Stream<String> lines =
           isRaw
               ? sampler.next(random).added().lines().filter(line -> !line.isBlank())
-              : Stream.generate(() -> sampler.next(random))
-                  .limit(SAMPLE_DRAWS)
-                  .sorted(Comparator.comparing(sentence -> !sentence.complete()))
-                  .map(TextSampler.Sample::added);
+              : sentences(() -> sampler.next(random));
       return lines.limit(SAMPLE_COUNT).filter(isShown).toList();
     } catch (IOException | RuntimeException e) {
       // Examples are not worth losing a trained model. nas generate reports the cause.
       return List.of();
     }
+  }
+
+  /**
+   * Returns complete sentences first. It stops once it has enough, because a large model is slow.
+   */
+  private static Stream<String> sentences(Supplier<TextSampler.Sample> sampler) {
+    List<String> complete = new ArrayList<>();
+    List<String> cut = new ArrayList<>();
+    while (complete.size() < SAMPLE_COUNT && complete.size() + cut.size() < SAMPLE_DRAWS) {
+      TextSampler.Sample sentence = sampler.get();
+      (sentence.complete() ? complete : cut).add(sentence.added());
+    }
+    return Stream.concat(complete.stream(), cut.stream());
   }
 
   private static String result(TrainedCell trained) throws IOException {

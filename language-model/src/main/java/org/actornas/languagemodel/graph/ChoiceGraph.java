@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.actornas.languagemodel.cell.ArchitectureInput;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.TextInput;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.form.Activation;
@@ -12,6 +11,7 @@ import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
@@ -52,8 +52,8 @@ public final class ChoiceGraph {
     this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
     Operand<TFloating> factors = scope.factor(edges);
-    for (int i = 0; i < scope.shardsFor(shape); i++) {
-      TextInput text = TextInput.create(scope.tf(), shape);
+    for (int i = 0; i < scope.shardsFor(shape.normalization()); i++) {
+      TextInput text = TextInput.create(scope, shape);
       Prediction prediction = model.predict(text);
       SoftmaxLoss.WithGradients softmax = prediction.softmax().meanWithGradients(1);
       replicas.add(

@@ -1,12 +1,12 @@
 package org.actornas.languagemodel.graph;
 
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.TextInput;
-import org.actornas.languagemodel.cell.TimeLoop;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.cell.Wiring;
 import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.Shard;
+import org.actornas.languagemodel.scan.TimeLoop;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Operand;
@@ -48,7 +48,7 @@ public final class InferenceGraph {
       float maxHiddenNorm,
       CellWeights weights,
       Wiring wiring) {
-    this.text = TextInput.create(scope.tf(), shape);
+    this.text = TextInput.create(scope, shape);
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
     Prediction any = model.predict(text);
     Prediction single =

@@ -5,21 +5,18 @@ import java.util.Map;
 import org.actornas.languagemodel.cell.BackwardPass;
 import org.actornas.languagemodel.cell.PreviousState;
 import org.actornas.languagemodel.cell.Recurrence;
-import org.actornas.languagemodel.cell.Tape;
 import org.actornas.languagemodel.cell.TextInput;
-import org.actornas.languagemodel.cell.TimeLoop;
-import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
 import org.actornas.languagemodel.cell.Unrolling;
 import org.actornas.languagemodel.form.Activation;
 import org.actornas.languagemodel.ops.Activations;
 import org.actornas.languagemodel.ops.Factors;
 import org.actornas.languagemodel.ops.MatrixAxis;
+import org.actornas.languagemodel.scan.Scan;
+import org.actornas.languagemodel.scan.TimeStep;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TFloating;
-import org.tensorflow.types.family.TType;
 
 /**
  * An LSTM in place of a cell. The pre-activation {@code z = x_t W_x + b + h_{t-1} W_h} has four
@@ -32,106 +29,143 @@ import org.tensorflow.types.family.TType;
 final class LstmPass implements Unrolling {
 
   private final Recurrence cell;
-  private final Operand<TInt32> steps;
-  private final TimeLoop loop;
   private final PreviousState previousState;
-  private final List<Operand<TFloat32>> last; // h_T and c_T
+  private final Scan<Forward> scan;
 
-  // tensors of the loop's body, [H, B] each:
-  private final Operand<TFloating> dropped; // h_{t-1} as PreviousState leaves it
-  private final Operand<TFloat32> before; // c_{t-1}
-  private final Operand<TFloat32> input;
-  private final Operand<TFloat32> forget;
-  private final Operand<TFloat32> output;
-  private final Operand<TFloat32> candidate; // tanh(u)
-  private final Operand<TFloat32> squashed; // tanh(c_t)
-  private final Operand<TFloat32> hidden; // h_t
+  /** The three gates and the candidate tanh(u), [H, B] each. */
+  private record Gates(
+      Operand<TFloat32> input,
+      Operand<TFloat32> forget,
+      Operand<TFloat32> output,
+      Operand<TFloat32> candidate) {}
+
+  /**
+   * The tensors of one time step, [H, B] each.
+   *
+   * @param read h_{t-1} as {@link PreviousState} leaves it
+   * @param before c_{t-1}
+   * @param squashed tanh(c_t)
+   */
+  private record Forward(
+      Operand<TFloating> read,
+      Operand<TFloat32> before,
+      Gates gates,
+      Operand<TFloat32> memory,
+      Operand<TFloat32> squashed,
+      Operand<TFloat32> hidden)
+      implements Scan.Step {
+    @Override
+    public List<Operand<TFloat32>> next() {
+      return List.of(hidden, memory);
+    }
+
+    @Override
+    public List<List<? extends Operand<?>>> kept() {
+      return List.of(List.of(hidden), List.of(read), traced());
+    }
+
+    List<Operand<TFloat32>> traced() {
+      return List.of(before, gates.input, gates.forget, gates.output, gates.candidate, squashed);
+    }
+  }
+
+  /**
+   * The gradients of one time step.
+   *
+   * @param next those of h_{t-1} and c_{t-1}
+   * @param dRead that of what the recurrent matrix has read
+   */
+  private record Backward(
+      List<Operand<TFloat32>> next, Operand<TFloating> dz, Operand<TFloat32> dRead)
+      implements Scan.Step {
+    @Override
+    public List<List<? extends Operand<?>>> kept() {
+      return List.of(List.of(dz), List.of(dRead));
+    }
+  }
 
   /** The parameters are those of a {@code ForwardPass}. */
   LstmPass(
       Recurrence cell, TextInput text, Operand<TFloat32> projection, PreviousState previousState) {
     this.cell = cell;
-    this.steps = text.steps();
-    this.loop = TimeLoop.forward(cell.scope(), steps);
     this.previousState = previousState;
-    List<Operand<TFloat32>> first =
-        MatrixAxis.rows(cell.scope().tf()).split(cell.transpose(text.carry()), 2);
-    LoopVariable<TFloat32> h = loop.variable(first.get(0));
-    LoopVariable<TFloat32> c = loop.variable(first.get(1));
+    Operand<TFloat32> inputs = cell.transposeSteps(projection);
+    this.scan =
+        Scan.forward(
+            cell.scope(),
+            text.steps(),
+            MatrixAxis.rows(cell.scope().tf()).split(cell.transpose(text.carry()), 2),
+            (loop, state) -> forward(loop, state.get(0), state.get(1), loop.current(inputs)));
+  }
 
+  private Forward forward(
+      TimeStep loop, Operand<TFloat32> h, Operand<TFloat32> c, Operand<TFloat32> x) {
     Ops tf = loop.tf();
-    this.dropped = loop.factor(previousState.apply(loop, h.value()));
-    this.before = c.value();
-    Operand<TFloat32> z =
-        tf.math.add(
-            loop.current(cell.transposeSteps(projection)),
-            cell.matrices().get(0).forward(loop, dropped));
+    Operand<TFloating> read = loop.factor(previousState.apply(loop, h));
+    Operand<TFloat32> z = tf.math.add(x, cell.matrices().get(0).forward(loop, read));
     List<Operand<TFloat32>> parts = MatrixAxis.rows(tf).split(z, 4);
-    this.input = tf.math.sigmoid(parts.get(0));
-    this.forget = tf.math.sigmoid(parts.get(1));
-    this.candidate = tf.math.tanh(parts.get(2));
-    this.output = tf.math.sigmoid(parts.get(3));
-    Operand<TFloat32> memory =
-        tf.math.add(tf.math.mul(forget, before), tf.math.mul(input, candidate));
-    this.squashed = tf.math.tanh(memory);
-    this.hidden = tf.math.mul(output, squashed);
-    this.last = List.of(h.update(hidden), c.update(memory));
+    Operand<TFloat32> i = tf.math.sigmoid(parts.get(0));
+    Operand<TFloat32> f = tf.math.sigmoid(parts.get(1));
+    Operand<TFloat32> u = tf.math.tanh(parts.get(2));
+    Operand<TFloat32> o = tf.math.sigmoid(parts.get(3));
+    Operand<TFloat32> memory = tf.math.add(tf.math.mul(f, c), tf.math.mul(i, u));
+    Operand<TFloat32> squashed = tf.math.tanh(memory);
+    return new Forward(read, c, new Gates(i, f, o, u), memory, squashed, tf.math.mul(o, squashed));
+  }
+
+  private Backward backward(
+      TimeStep loop, Operand<TFloat32> dh, Operand<TFloat32> dcNext, Scan.Replay replay) {
+    Ops tf = loop.tf();
+    Forward step = scan.step();
+    Operand<TFloat32> i = replay.of(step.gates().input());
+    Operand<TFloat32> f = replay.of(step.gates().forget());
+    Operand<TFloat32> o = replay.of(step.gates().output());
+    Operand<TFloat32> u = replay.of(step.gates().candidate());
+    Operand<TFloat32> s = replay.of(step.squashed());
+    Operand<TFloat32> c = replay.of(step.before());
+    Operand<TFloat32> dc =
+        tf.math.add(dcNext, Activations.gradient(tf, Activation.TANH, s, tf.math.mul(dh, o)));
+    List<Operand<TFloat32>> parts =
+        List.of(
+            Activations.gradient(tf, Activation.SIGMOID, i, tf.math.mul(dc, u)),
+            Activations.gradient(tf, Activation.SIGMOID, f, tf.math.mul(dc, c)),
+            Activations.gradient(tf, Activation.TANH, u, tf.math.mul(dc, i)),
+            Activations.gradient(tf, Activation.SIGMOID, o, tf.math.mul(dh, s)));
+    Operand<TFloating> dz = loop.factor(MatrixAxis.rows(tf).join(parts));
+    Operand<TFloat32> dRead = cell.matrices().get(0).backward(loop, dz);
+    return new Backward(List.of(previousState.apply(loop, dRead), tf.math.mul(dc, f)), dz, dRead);
   }
 
   @Override
   public Operand<TFloat32> states() {
-    return cell.transposeSteps(all(loop, hidden));
+    return cell.transposeSteps(scan.all(scan.step().hidden()));
   }
 
   @Override
   public Operand<TFloat32> last() {
-    return MatrixAxis.rows(cell.scope().tf()).join(last);
+    return MatrixAxis.rows(cell.scope().tf()).join(scan.last());
   }
 
   @Override
   public BackwardPass.Gradients gradients(Operand<TFloat32> dStates) {
-    Ops outer = cell.scope().tf();
-    TimeLoop back = TimeLoop.backward(cell.scope(), steps);
-    Tape tape =
-        new Tape(outer, loop, back, List.of(before, input, forget, output, candidate, squashed));
-    LoopVariable<TFloat32> dhNext = back.variable(outer.zerosLike(last.get(0)));
-    LoopVariable<TFloat32> dcNext = back.variable(outer.zerosLike(last.get(1)));
-
-    Ops tf = back.tf();
-    Operand<TFloat32> i = tape.replay(input);
-    Operand<TFloat32> f = tape.replay(forget);
-    Operand<TFloat32> o = tape.replay(output);
-    Operand<TFloat32> u = tape.replay(candidate);
-    Operand<TFloat32> s = tape.replay(squashed);
-    Operand<TFloat32> dh = tf.math.add(dhNext.value(), back.current(cell.transposeSteps(dStates)));
-    Operand<TFloat32> dc =
-        tf.math.add(
-            dcNext.value(), Activations.gradient(tf, Activation.TANH, s, tf.math.mul(dh, o)));
-    Operand<TFloating> dz =
-        back.factor(
-            MatrixAxis.rows(tf)
-                .join(
-                    List.of(
-                        Activations.gradient(tf, Activation.SIGMOID, i, tf.math.mul(dc, u)),
-                        Activations.gradient(
-                            tf, Activation.SIGMOID, f, tf.math.mul(dc, tape.replay(before))),
-                        Activations.gradient(tf, Activation.TANH, u, tf.math.mul(dc, i)),
-                        Activations.gradient(tf, Activation.SIGMOID, o, tf.math.mul(dh, s)))));
-    Operand<TFloat32> dRead = cell.matrices().get(0).backward(back, dz);
-    var unusedH = dhNext.update(previousState.apply(back, dRead));
-    var unusedC = dcNext.update(tf.math.mul(dc, f));
-
-    Operand<TFloating> dProjection = cell.tokenRows(all(back, dz), 4 * cell.hidden());
-    Operand<TFloating> read = all(loop, dropped);
-    Operand<TFloating> parents = cell.tokenColumns(read, cell.hidden());
+    Ops tf = cell.scope().tf();
+    Operand<TFloat32> dOutputs = cell.transposeSteps(dStates);
+    Scan<Backward> back =
+        scan.backward(
+            scan.last().stream().<Operand<TFloat32>>map(tf::zerosLike).toList(),
+            scan.step().traced(),
+            (loop, fromNext, replay) ->
+                backward(
+                    loop,
+                    loop.tf().math.add(fromNext.get(0), loop.current(dOutputs)),
+                    fromNext.get(1),
+                    replay));
+    Operand<TFloating> dProjection = cell.tokenRows(back.all(back.step().dz()), 4 * cell.hidden());
+    Operand<TFloating> read = scan.all(scan.step().read());
     return new BackwardPass.Gradients(
-        List.of(Factors.product(outer, parents, dProjection)),
+        List.of(Factors.product(tf, cell.tokenColumns(read, cell.hidden()), dProjection)),
         dProjection,
-        previousState.gradients(outer, read, back, dRead),
+        previousState.gradients(tf, read, () -> back.all(back.step().dRead())),
         Map.of());
-  }
-
-  private <T extends TType> Operand<T> all(TimeLoop in, Operand<T> matrix) {
-    return in.collect(List.of(matrix)).get(cell.scope().tf(), 0);
   }
 }

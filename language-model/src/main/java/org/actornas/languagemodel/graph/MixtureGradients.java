@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.TextInput;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.darts.MixedCell;
 import org.actornas.languagemodel.dropout.Penalties;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.Shard;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.text.corpus.Minibatch;
@@ -31,8 +31,8 @@ public final class MixtureGradients {
       GraphScope scope, WeightsShape shape, LanguageModel model, MixedCell mixed) {
     this.mixed = mixed;
     this.state = shape.state();
-    for (int i = 0; i < scope.shardsFor(shape); i++) {
-      texts.add(TextInput.create(scope.tf(), shape));
+    for (int i = 0; i < scope.shardsFor(shape.normalization()); i++) {
+      texts.add(TextInput.create(scope, shape));
       gradients.add(model.predict(texts.get(i)).gradients(Penalties.NONE, 1));
     }
   }

@@ -1,8 +1,9 @@
 package org.actornas.languagemodel.graph;
 
 import java.util.List;
-import org.actornas.languagemodel.cell.GraphScope;
+import java.util.Optional;
 import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.MatrixAxis;
 import org.actornas.languagemodel.ops.SparseRows;
 import org.actornas.tensorflow.Device;
@@ -33,6 +34,7 @@ public final class SoftmaxLoss {
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final Operand<TFloat32> outputsAndOne; // [o, 1], [T*B, H+1]
   private final Operand<TInt32> targets; // y, [T*B]
+  private final Optional<Operand<TFloat32>> compiledLogarithms; // log p, [T*B, V]
 
   /**
    * The weights of the softmax layer.
@@ -98,6 +100,8 @@ public final class SoftmaxLoss {
         tf.fill(tf.stack(List.of(tf.size(targets), tf.constant(1))), tf.constant(1f));
     this.outputsAndOne = MatrixAxis.columns(tf).join(List.of(outputs, ones));
     this.targets = targets;
+    this.compiledLogarithms =
+        scope.isCompiled() ? Optional.of(tf.nn.logSoftmax(logits())) : Optional.empty();
   }
 
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
@@ -122,6 +126,9 @@ public final class SoftmaxLoss {
 
   /** Returns p as a factor, [T*B, V]. */
   Operand<TFloating> probabilities() {
+    if (compiledLogarithms.isPresent()) {
+      return scope.factor(tf.math.exp(compiledLogarithms.get()));
+    }
     // oneDNN's softmax of bfloat16 sums in float32, and saves two conversions. Eigen's would not.
     return scope.precision() == Precision.BFLOAT16
             && scope.isCpu()
@@ -136,13 +143,17 @@ public final class SoftmaxLoss {
 
   /**
    * Returns the log probability of each target, [T*B]. If a probability is too small, the graph
-   * computes all again with the log-softmax, which is several times slower than the softmax.
+   * computes all again with the log-softmax, which is several times slower than the softmax. A
+   * compiled graph has only the log-softmax.
    *
    * @param p the probabilities, [T*B, V]
    */
   Operand<TFloat32> logLikelihoods(Operand<TFloating> p) {
     Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
     Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
+    if (compiledLogarithms.isPresent()) {
+      return tf.gatherNd(compiledLogarithms.get(), places);
+    }
     Operand<TFloat32> ofTargets = Factors.widen(tf, tf.gatherNd(p, places));
     Operand<TBool> safe =
         tf.all(tf.math.greater(ofTargets, tf.constant(MIN_PROBABILITY)), tf.constant(0));

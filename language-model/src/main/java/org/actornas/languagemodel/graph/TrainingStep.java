@@ -7,8 +7,5 @@ package org.actornas.languagemodel.graph;
  * @param gradientNorm the global norm of the gradient before clipping. The gradient includes the
  *     weight decay
  * @param applied whether the weights have changed; false if the loss or the norm was not finite
- * @param carry the hidden state to pass to the next minibatch, [B, H] row-major; zeros if the
- *     weights have not changed
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-public record TrainingStep(float loss, float gradientNorm, boolean applied, float[] carry) {}
+public record TrainingStep(float loss, float gradientNorm, boolean applied) {}

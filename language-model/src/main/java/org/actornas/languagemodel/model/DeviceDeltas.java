@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.graph.DeviceModel;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
@@ -22,8 +22,8 @@ import org.tensorflow.types.TFloat32;
  */
 public final class DeviceDeltas {
   private final Session session;
-  private final ModelWeights weights;
-  private final ModelWeights base;
+  private final BlockVariables weights;
+  private final BlockVariables base;
   private final Map<BlockName, BlockOps> blocks = new HashMap<>();
 
   /**
@@ -32,17 +32,19 @@ public final class DeviceDeltas {
    */
   private record BlockOps(Op mark, Operand<TFloat32> delta, Operand<TFloat32> packed, Op advance) {}
 
-  DeviceDeltas(Ops tf, WeightsShape shape, ModelWeights weights, Session session) {
-    this.session = session;
+  /** Doubles the memory that the weights take. */
+  DeviceDeltas(DeviceModel model, BlockVariables weights) {
+    Ops tf = model.scope().named("deltas").tf();
+    this.session = model.session();
     this.weights = weights;
-    this.base = new ModelWeights(tf, shape, "base/");
+    this.base = weights.like(model, "base");
     // All edges share a variable. They also share operations, since each new run takes long to
     // plan.
     Map<Variable, BlockOps> built = new HashMap<>();
-    for (BlockName block : shape.blocks().keySet()) {
+    for (BlockName block : weights.names()) {
       blocks.put(block, built.computeIfAbsent(weights.variable(block), _ -> build(tf, block)));
     }
-    base.initialize(session);
+    base.clear();
   }
 
   private BlockOps build(Ops tf, BlockName block) {

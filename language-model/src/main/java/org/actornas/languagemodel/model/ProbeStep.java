@@ -43,12 +43,13 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
     List<BlockValue> initial = new InitialWeights(random, 0.1f).of(SHAPE);
     List<BlockName> used = SHAPE.touchedBy(List.of(CELL));
     Minibatch text = new Minibatch(STEPS, BATCH, words(random, 0), words(random, 1));
-    float[] state = new float[BATCH * SHAPE.hidden()];
+
     ModelSettings settings = new ModelSettings(SHAPE, BATCH, STEPS, Regularization.none(25, 100));
     try (SharedModel model = new SharedModel(settings, session, random)) {
       initial.forEach(block -> model.write(block.name(), block.values()));
       used.forEach(model.deltas()::mark);
-      double loss = model.train(CELL, text, state, LEARNING_RATE, 0).loss();
+
+      double loss = model.train(CELL, text, LEARNING_RATE, 0).loss();
       List<float[]> changes = new ArrayList<>(List.of(GraphMasks.sample(session, SHAPE, random)));
       for (BlockName block : used) {
         changes.add(unpack(model.deltas().take(block, true)));
@@ -56,7 +57,7 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
       }
       long begun = nanoTime.getAsLong();
       for (int i = 0; i < TIMED_STEPS; i++) {
-        var _ = model.train(CELL, text, state, 0, 0);
+        var _ = model.train(CELL, text, 0, 0);
       }
       double seconds = (nanoTime.getAsLong() - begun) / 1e9;
       return new ProbeStep(loss, changes, TIMED_STEPS * BATCH * STEPS / seconds);

@@ -1,52 +1,45 @@
 package org.actornas.languagemodel.model;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import org.actornas.languagemodel.cell.ArchitectureInput;
 import org.actornas.languagemodel.cell.FixedArchitecture;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.WeightsShape;
+import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.CellsEvaluation;
 import org.actornas.languagemodel.graph.ChoiceGraph;
+import org.actornas.languagemodel.graph.DeviceModel;
 import org.actornas.languagemodel.graph.MinibatchScore;
+import org.actornas.languagemodel.graph.StepInput;
 import org.actornas.languagemodel.graph.TrainingStep;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.optimizer.LazyAdam;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.BlockValue;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
-import org.tensorflow.Graph;
-import org.tensorflow.Session;
 
 /**
  * The language model with the shared weights, which section 2 of the paper calls omega. One graph
- * trains and evaluates any architecture of the search space.
- *
- * <p>Close the model to free its native memory. All weights are zero until you {@link #write} them.
- * Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the same
- * weights, calls and thread count.
+ * trains and evaluates any architecture of the search space. All weights are zero until you write
+ * them.
  */
-public final class SharedModel implements SharedNetwork {
+public final class SharedModel extends DeviceNetwork {
+  /** Fewer cells are scored faster one by one. */
+  private static final int FEWEST_TOGETHER = 3;
+
   private final ModelSettings settings;
-  private final Graph graph = new Graph();
-  private final Session session;
-  private final ModelWeights weights;
+  private final SharedVariables variables;
   private final ArchitectureInput architecture;
-  private final SharedGraphs ofCells;
-  private final SharedGraphs ofLstm;
-  private final GraphScope scope;
-  private final CounterRandom random;
+  private final Graphs ofCells;
+  private final Graphs ofLstm;
 
-  /** Built when it is first used, because most strategies do not need it. */
+  // These are built when they are first used, because most searches do not need them.
   private @Nullable ChoiceGraph choices;
-
   private @Nullable MixtureGraphs mixtures;
+  private @Nullable CellsEvaluation together;
 
-  private @Nullable DeviceDeltas deltas;
   private long trained; // the steps that Adam's moments have seen
   private int depth = RecurrentCell.MAX_NODES;
 
@@ -55,82 +48,130 @@ public final class SharedModel implements SharedNetwork {
    *
    * @param random the run's seeded generator, used for dropout masks
    */
-  public SharedModel(
-      ModelSettings settings, SessionSettings sessionSettings, CounterRandom random) {
+  public SharedModel(ModelSettings settings, SessionSettings session, CounterRandom random) {
+    super(settings, session, random);
     this.settings = settings;
-    this.random = random;
     WeightsShape shape = settings.shape();
+    DeviceModel model = model();
     try {
-      scope = GraphScope.of(graph, sessionSettings);
-      weights = new ModelWeights(scope.named("weights").tf(), shape, "", settings.optimizer());
-      architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
+      variables = new SharedVariables(model, shape, settings.optimizer());
+      architecture = new ArchitectureInput(model.scope().named("architecture").tf(), shape.nodes());
       ofCells =
-          SharedGraphs.build(
-              scope, settings, shape, architecture, tf -> weights.of(tf, architecture), random);
+          new Graphs(
+              model,
+              model.equations(
+                  "cell", shape, architecture, tf -> variables.of(tf, architecture.edges())));
       ofLstm =
           shape.parts().lstm()
-              ? SharedGraphs.build(
-                  scope.named("lstm"),
-                  settings,
-                  shape.asLstm(),
-                  new FixedArchitecture(RecurrentCell.of(0)),
-                  weights::ofLstm,
-                  random)
+              ? new Graphs(
+                  model,
+                  model.equations(
+                      "lstm",
+                      shape.asLstm(),
+                      new FixedArchitecture(RecurrentCell.of(0)),
+                      variables::ofLstm))
               : ofCells;
-      session = sessionSettings.open(graph);
-    } catch (RuntimeException | Error e) {
-      graph.close();
-      throw e;
-    }
-    try {
-      weights.initialize(session);
+      variables.clear();
     } catch (RuntimeException | Error e) {
       close();
       throw e;
     }
   }
 
-  private SharedGraphs graphsOf(RecurrentCell cell) {
+  @Override
+  protected BlockVariables weights() {
+    return variables.weights();
+  }
+
+  @Override
+  protected Graphs graphsOf(RecurrentCell cell) {
     return cell.parts().lstm() ? ofLstm : ofCells;
   }
 
+  @Override
+  protected List<RecurrentCell> oneOfEachGraph() {
+    RecurrentCell cell = RecurrentCell.of(new int[2 * settings.shape().nodes() - 1]);
+    return settings.shape().parts().lstm()
+        ? List.of(cell, RecurrentCell.lstm(Parts.NONE))
+        : List.of(cell);
+  }
+
+  @Override
+  public void warmUp(Minibatch trainedOn, Minibatch scored) {
+    super.warmUp(trainedOn, scored);
+    variables.clear();
+    trained = 0;
+  }
+
+  @Override
+  protected void feed(Feeds run, RecurrentCell cell) {
+    architecture.feed(run, settings.shape().computed(cell), Math.min(depth, cell.nodes()));
+  }
+
   /**
-   * Trains on a minibatch. Updates only the blocks that the cell uses; see {@link
-   * WeightsShape#touchedBy}.
+   * Updates only the blocks that the cell uses; see {@link WeightsShape#touchedBy}.
    *
    * @param minibatch a minibatch with exactly {@link ModelSettings#batch} streams and at most
    *     {@link ModelSettings#steps} time steps
-   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
-   *     stream
-   * @param counter a number that seeds the dropout masks. It must be different for each step of a
-   *     run
    */
   @Override
+  public void enqueue(RecurrentCell cell, Minibatch minibatch, float learningRate, long counter) {
+    graphsOf(cell)
+        .training()
+        .enqueue(input(cell, minibatch, learningRate, counter), run -> feed(run, cell));
+  }
+
+  /** Like {@link #enqueue}, and returns the result of the step. */
   public TrainingStep train(
-      RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter) {
+      RecurrentCell cell, Minibatch minibatch, float learningRate, long counter) {
+    return graphsOf(cell)
+        .training()
+        .train(input(cell, minibatch, learningRate, counter), run -> feed(run, cell));
+  }
+
+  private StepInput input(
+      RecurrentCell cell, Minibatch minibatch, float learningRate, long counter) {
     if (minibatch.batch() != settings.batch() || minibatch.steps() > settings.steps()) {
       throw new IllegalArgumentException(
           "the minibatch has %d streams of %d steps. Training takes %d streams of at most %d."
               .formatted(minibatch.batch(), minibatch.steps(), settings.batch(), settings.steps()));
     }
-    try (Feeds run = fed(cell)) {
-      return graphsOf(cell)
-          .train(run, minibatch, carry, cell.parts(), nextRate(learningRate), counter);
+    float rate =
+        settings.optimizer() == SharedOptimizer.ADAM
+            ? LazyAdam.rateAt(++trained, learningRate)
+            : learningRate;
+    return new StepInput(minibatch, cell.parts(), rate, counter);
+  }
+
+  @Override
+  public List<MinibatchScore> evaluate(
+      List<RecurrentCell> cells, Minibatch minibatch, List<float[]> carries) {
+    if (cells.size() < FEWEST_TOGETHER || cellsAtOnce() == 1 || minibatch.isCutShort()) {
+      return super.evaluate(cells, minibatch, carries);
+    }
+    WeightsShape shape = settings.shape();
+    if (together == null) {
+      GraphScope scope = model().scope().named("together");
+      together =
+          new CellsEvaluation(
+              scope,
+              shape,
+              settings.regularization().maxHiddenNorm(),
+              ids -> variables.of(scope.tf(), ids).weights());
+    }
+    try (Feeds run = new Feeds(model().session())) {
+      return together.evaluate(
+          run,
+          cells.stream().map(shape::computed).toList(),
+          Math.min(depth, shape.nodes()),
+          minibatch,
+          carries);
     }
   }
 
-  /**
-   * Scores a minibatch of any size, without dropout. A long text can be scored in pieces. Each
-   * piece starts with the hidden state at the end of the previous one.
-   *
-   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
-   *     stream
-   */
   @Override
-  public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
-    try (Feeds run = fed(cell)) {
-      return graphsOf(cell).evaluate(run, minibatch, carry, cell.parts());
-    }
+  public int cellsAtOnce() {
+    return CellsEvaluation.suits(model().scope(), settings.shape()) ? CellsEvaluation.CELLS : 1;
   }
 
   /**
@@ -142,41 +183,51 @@ public final class SharedModel implements SharedNetwork {
   public ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
     WeightsShape shape = settings.shape();
     if (choices == null) {
-      GraphScope part = scope.named("choices");
+      GraphScope part = model().scope().uncompiled().named("choices");
       choices =
           new ChoiceGraph(
               part,
               shape,
               settings.regularization().maxHiddenNorm(),
-              weights.of(part.tf(), architecture).weights(),
-              weights.allEdges(part.tf()),
+              variables.of(part.tf(), architecture.edges()).weights(),
+              variables.allEdges(part.tf()),
               architecture);
     }
-    try (Feeds run = fed(cell)) {
+    try (Feeds run = new Feeds(model().session())) {
+      feed(run, cell);
       return choices.evaluate(run, cell, minibatch, new float[minibatch.batch() * shape.state()]);
     }
   }
 
   @Override
+  public void enqueueMixture(
+      List<Double> mixture,
+      RecurrentCell like,
+      Minibatch minibatch,
+      float learningRate,
+      long counter) {
+    var _ = trainMixture(mixture, like, minibatch, learningRate, counter);
+  }
+
+  /** Like {@link #enqueueMixture}, and returns the result of the step. */
   public TrainingStep trainMixture(
       List<Double> mixture,
       RecurrentCell like,
       Minibatch minibatch,
-      float[] carry,
       float learningRate,
       long counter) {
     MixtureGraphs graphs = mixtures();
-    try (Feeds run = graphs.cell().feed(new Feeds(session), mixture, limited(like))) {
-      return graphs
-          .training()
-          .train(run, minibatch, carry, like.parts(), nextRate(learningRate), counter);
-    }
+    return graphs
+        .training()
+        .train(
+            input(like, minibatch, learningRate, counter),
+            run -> graphs.cell().feed(run, mixture, limited(like)));
   }
 
   @Override
   public ChoiceGraph.Scored evaluateMixture(
       List<Double> mixture, RecurrentCell like, Minibatch minibatch) {
-    try (Feeds run = new Feeds(session)) {
+    try (Feeds run = new Feeds(model().session())) {
       return mixtures().gradients().evaluate(run, mixture, limited(like), minibatch);
     }
   }
@@ -185,15 +236,9 @@ public final class SharedModel implements SharedNetwork {
     return cell.resized(Math.min(depth, cell.nodes()));
   }
 
-  private float nextRate(float learningRate) {
-    return settings.optimizer() == SharedOptimizer.ADAM
-        ? LazyAdam.rateAt(++trained, learningRate)
-        : learningRate;
-  }
-
   private MixtureGraphs mixtures() {
     if (mixtures == null) {
-      mixtures = MixtureGraphs.build(scope.named("mixture"), settings, weights, random);
+      mixtures = MixtureGraphs.build(model(), settings, variables);
     }
     return mixtures;
   }
@@ -201,58 +246,5 @@ public final class SharedModel implements SharedNetwork {
   @Override
   public void limitDepth(int nodes) {
     depth = nodes;
-  }
-
-  /** Prepares a session run with the cell as input. */
-  private Feeds fed(RecurrentCell cell) {
-    RecurrentCell computed = settings.shape().computed(cell);
-    return architecture.feed(new Feeds(session), computed, Math.min(depth, cell.nodes()));
-  }
-
-  /**
-   * The exact values of a block, row-major.
-   *
-   * @throws IllegalArgumentException if these weights have no such block
-   */
-  public float[] read(BlockName block) {
-    return weights.read(session, block);
-  }
-
-  /**
-   * Overwrites a block with {@code values}, given in row-major order.
-   *
-   * @throws IllegalArgumentException if the block does not exist or the array has the wrong size
-   */
-  public void write(BlockName block, float[] values) {
-    weights.write(session, block, values);
-  }
-
-  @Override
-  public void write(List<BlockValue> blocks) {
-    blocks.forEach(block -> write(block.name(), block.values()));
-  }
-
-  @Override
-  public Function<BlockName, float[]> reader() {
-    return this::read;
-  }
-
-  @Override
-  public Optional<DeviceDeltas> deviceDeltas() {
-    return scope.isCpu() ? Optional.empty() : Optional.of(deltas());
-  }
-
-  /** Returns the deltas of the weights. The first call doubles the memory that weights take. */
-  public DeviceDeltas deltas() {
-    if (deltas == null) {
-      deltas = new DeviceDeltas(scope.named("deltas").tf(), settings.shape(), weights, session);
-    }
-    return deltas;
-  }
-
-  @Override
-  public void close() {
-    session.close();
-    graph.close();
   }
 }

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.ChoiceGraph;
+import org.actornas.languagemodel.graph.LeaseState;
 import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.text.corpus.Corpus;
@@ -31,17 +32,20 @@ public interface SharedNetwork extends AutoCloseable {
     return Optional.empty();
   }
 
-  /**
-   * Begins a lease of training with a cursor's carry, and returns the hidden state in it. Both are
-   * empty at first.
-   */
-  default float[] resume(float[] carry) {
-    return carry;
+  /** Compiles a step of training and an evaluation, and leaves the weights undefined. */
+  default void warmUp(Minibatch trained, Minibatch scored) {}
+
+  /** Returns the hidden state and the sums of the lease. */
+  LeaseState state();
+
+  /** Begins a lease of training with a cursor's carry, which is empty at first. */
+  default void resume(float[] carry) {
+    state().begin(carry);
   }
 
-  /** Ends a lease of training with a hidden state, and returns the cursor's carry. */
-  default float[] suspend(float[] state) {
-    return state;
+  /** Ends a lease of training, and returns the cursor's carry. */
+  default float[] suspend() {
+    return state().carry();
   }
 
   /** Lets only the first nodes of each cell count from now on, if the depth is no decision. */
@@ -50,10 +54,33 @@ public interface SharedNetwork extends AutoCloseable {
   /** Names the step that will follow the next one, so that a GPU need not wait for its matches. */
   default void announce(RecurrentCell cell, Supplier<Minibatch> minibatch) {}
 
-  TrainingStep train(
-      RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter);
+  /**
+   * Takes a step of a lease. Its result stays on the device, in the {@link #state}.
+   *
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
+   */
+  void enqueue(RecurrentCell cell, Minibatch minibatch, float learningRate, long counter);
 
+  /**
+   * Scores a minibatch of any size, without dropout.
+   *
+   * @param carry the hidden state before it, as a row-major matrix with one row per stream
+   */
   MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry);
+
+  /** The most cells that one call scores. */
+  default int cellsAtOnce() {
+    return 1;
+  }
+
+  /** Scores at most {@link #cellsAtOnce} cells on one minibatch, each from its own state. */
+  default List<MinibatchScore> evaluate(
+      List<RecurrentCell> cells, Minibatch minibatch, List<float[]> carries) {
+    return IntStream.range(0, cells.size())
+        .mapToObj(i -> evaluate(cells.get(i), minibatch, carries.get(i)))
+        .toList();
+  }
 
   /** Returns the text on which the final candidates are scored. */
   default Streams scoring(Corpus text, int streams) {
@@ -69,11 +96,10 @@ public interface SharedNetwork extends AutoCloseable {
    *
    * @param like any cell of the search space
    */
-  default TrainingStep trainMixture(
+  default void enqueueMixture(
       List<Double> mixture,
       RecurrentCell like,
       Minibatch minibatch,
-      float[] carry,
       float learningRate,
       long counter) {
     throw new UnsupportedOperationException("the cells of this model cannot be mixed");

@@ -1,5 +1,6 @@
 package org.actornas.languagemodel.optimizer;
 
+import org.actornas.tensorflow.UpdateGuard;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Op;
@@ -23,7 +24,8 @@ public record AdamW(
   private static final float SECOND_DECAY = 0.99f;
   private static final float EPSILON = 1e-8f;
 
-  Op update(Ops tf, Variable weights, Operand<TFloat32> gradient, Operand<TFloat32> rate) {
+  Op update(Ops tf, Variable weights, Operand<TFloat32> gradient, UpdateGuard guard) {
+    Operand<TFloat32> rate = guard.rate();
     Op decayed =
         tf.assignSubVariableOp(
             weights.handle(), tf.math.mul(weights.value(), tf.math.mul(rate, tf.constant(decay))));
@@ -36,8 +38,8 @@ public record AdamW(
             tf.math.pow(tf.constant(FIRST_DECAY), step),
             tf.math.pow(tf.constant(SECOND_DECAY), step),
             tf.math.mul(rate, tf.constant(scale)),
-            tf.constant(FIRST_DECAY),
-            tf.constant(SECOND_DECAY),
+            guard.decay(FIRST_DECAY),
+            guard.decay(SECOND_DECAY),
             tf.constant(EPSILON),
             gradient);
   }

@@ -1,5 +1,6 @@
 package org.actornas.languagemodel.optimizer;
 
+import org.actornas.tensorflow.UpdateGuard;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Op;
@@ -28,7 +29,7 @@ public record LazyAdam(Operand<? extends TType> first, Operand<? extends TType> 
             / (1 - StrictMath.pow(FIRST_DECAY, (double) step)));
   }
 
-  Op update(Ops tf, Variable weights, Operand<TFloat32> gradient, Operand<TFloat32> rate) {
+  Op update(Ops tf, Variable weights, Operand<TFloat32> gradient, UpdateGuard guard) {
     Operand<TFloat32> corrected = tf.constant(0f); // in place of the decay rates' powers
     return tf.train.resourceApplyAdam(
         weights.handle(),
@@ -36,9 +37,9 @@ public record LazyAdam(Operand<? extends TType> first, Operand<? extends TType> 
         second,
         corrected,
         corrected,
-        rate,
-        tf.constant(FIRST_DECAY),
-        tf.constant(SECOND_DECAY),
+        guard.rate(),
+        guard.decay(FIRST_DECAY),
+        guard.decay(SECOND_DECAY),
         tf.constant(EPSILON),
         gradient);
   }
@@ -48,11 +49,12 @@ public record LazyAdam(Operand<? extends TType> first, Operand<? extends TType> 
       Operand<? extends TType> weights,
       Operand<TInt32> id,
       Operand<TFloat32> gradient,
-      Operand<TFloat32> rate) {
+      UpdateGuard guard) {
+    Operand<TFloat32> rate = guard.rate();
     Ops ifApplied = tf.withControlDependencies(tf.identity(rate)); // a skipped step has no rate
-    Operand<TFloat32> mean = averaged(ifApplied, first, id, gradient, FIRST_DECAY);
+    Operand<TFloat32> mean = averaged(ifApplied, first, id, gradient, FIRST_DECAY, guard);
     Operand<TFloat32> square =
-        averaged(ifApplied, second, id, tf.math.square(gradient), SECOND_DECAY);
+        averaged(ifApplied, second, id, tf.math.square(gradient), SECOND_DECAY, guard);
     return tf.withControlDependencies(
             tf.resourceScatterUpdate(first, id, mean), tf.resourceScatterUpdate(second, id, square))
         .resourceScatterSub(
@@ -67,9 +69,10 @@ public record LazyAdam(Operand<? extends TType> first, Operand<? extends TType> 
       Operand<? extends TType> moment,
       Operand<TInt32> id,
       Operand<TFloat32> value,
-      float decay) {
+      float decay,
+      UpdateGuard guard) {
     return tf.math.add(
-        tf.math.mul(tf.resourceGather(moment, id, TFloat32.class), tf.constant(decay)),
+        tf.math.mul(tf.resourceGather(moment, id, TFloat32.class), guard.decay(decay)),
         tf.math.mul(value, tf.constant(1 - decay)));
   }
 }

@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.export.ServingModel;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.inference.ExportedModel;
 import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.training.TrainingSettings;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.protocol.random.CounterRandom;
@@ -50,7 +50,9 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
     this.nanoTime = clock(worker);
     try {
       // An export knows no device, so it lacks the products that suit only a CPU.
-      scope = new GraphScope(graph, GraphScope.of(graph, worker).tf(), false, 1, Precision.FLOAT32);
+      scope =
+          new GraphScope(
+              graph, GraphScope.of(graph, worker).tf(), false, 1, Precision.FLOAT32, false);
       weights =
           shape.constants(
               scope.tf(),

@@ -100,10 +100,10 @@ final class JointSteps {
    *
    * @param rate the learning rate of a single worker
    */
-  TrainingStep train(Minibatch minibatch, float[] carry, float rate, long counter) {
+  TrainingStep train(Minibatch minibatch, float rate, long counter) {
     return averagesGradients()
-        ? model.train(minibatch, carry, rate(rate), counter, this::average)
-        : model.train(minibatch, carry, rate, counter);
+        ? model.train(minibatch, rate(rate), counter, this::average)
+        : model.train(minibatch, rate, counter);
   }
 
   /** The team's learning rate in place of a single worker's. */

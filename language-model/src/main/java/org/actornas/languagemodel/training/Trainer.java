@@ -63,10 +63,11 @@ public final class Trainer implements AutoCloseable {
   private final LongSupplier nanoTime;
   private final CellModel model;
   private final OpenModels open;
+  private final OpenModels.Kind kind;
 
   private EndReason ended = EndReason.STOPPED;
   private TrainingProgress progress;
-  private float[] carry;
+
   private long previewed; // the steps in the average for a preview
   private long trailed = -1; // the steps since a moving average began
   private boolean savesPreview;
@@ -120,7 +121,7 @@ public final class Trainer implements AutoCloseable {
       Corpus corpus,
       SessionSettings session,
       LongSupplier nanoTime) {
-    this(settings, shape, cooling, corpus, session, nanoTime, new OpenModels(0));
+    this(settings, shape, cooling, corpus, session, nanoTime, new OpenModels(0), false);
     try {
       initialize();
     } catch (RuntimeException | Error e) {
@@ -132,6 +133,8 @@ public final class Trainer implements AutoCloseable {
   /**
    * Borrows the model if it is open already, and gives it back at {@link #close}. It has no weights
    * until {@link #initialize}, {@link #resume} or {@link #takeOver}.
+   *
+   * @param isBrief see {@link CellModel}
    */
   public Trainer(
       TrainingSettings settings,
@@ -140,8 +143,12 @@ public final class Trainer implements AutoCloseable {
       Corpus corpus,
       SessionSettings session,
       LongSupplier nanoTime,
-      OpenModels open) {
+      OpenModels open,
+      boolean isBrief) {
     this.open = open;
+    this.kind =
+        new OpenModels.Kind(
+            shape, settings.regularization(), settings.method(), isBrief && session.compiles());
     this.settings = settings;
     this.cooling = cooling;
     this.corpus = corpus;
@@ -152,10 +159,10 @@ public final class Trainer implements AutoCloseable {
 
     CounterRandom random = new CounterRandom(settings.seed());
     this.progress = TrainingProgress.start(settings.descent());
-    this.carry = new float[settings.sizes().batch() * shape.sizes().state()];
+
     this.model =
         open.take(
-            new OpenModels.Kind(shape, settings.regularization(), settings.method()),
+            kind,
             () ->
                 new CellModel(
                     shape,
@@ -163,7 +170,8 @@ public final class Trainer implements AutoCloseable {
                     settings.regularization(),
                     settings.method(),
                     session,
-                    random));
+                    random,
+                    kind.isBrief()));
   }
 
   /** Draws the initial weights. */
@@ -180,7 +188,7 @@ public final class Trainer implements AutoCloseable {
       return false;
     }
     progress = earlier.progress;
-    carry = earlier.carry;
+
     best = earlier.best;
     bestScore = earlier.bestScore;
     return true;
@@ -188,7 +196,7 @@ public final class Trainer implements AutoCloseable {
 
   /** Trainers of one kind borrow the same model. */
   public OpenModels.Kind kind() {
-    return new OpenModels.Kind(shape(), settings.regularization(), settings.method());
+    return kind;
   }
 
   public TrainingProgress progress() {
@@ -226,7 +234,7 @@ public final class Trainer implements AutoCloseable {
         checkpoint.averages() == null ? checkpoint.weights() : checkpoint.averages());
     model.writeMoments(checkpoint.moments());
     progress = checkpoint.progress();
-    carry = checkpoint.carry().clone();
+    model.state().begin(checkpoint.carry());
     best = checkpoint.best();
     bestScore = checkpoint.bestScore();
   }
@@ -237,7 +245,7 @@ public final class Trainer implements AutoCloseable {
         new JointSteps(
             work, model, progress.steps().taken(), settings.method().teamMomentum(), worker);
     if (work.assists()) { // the saved state belongs to another place in the text
-      carry = new float[carry.length];
+      model.state().forget();
     }
   }
 
@@ -249,7 +257,7 @@ public final class Trainer implements AutoCloseable {
   public Checkpoint checkpoint() {
     return new Checkpoint(
         progress,
-        carry.clone(),
+        model.state().carry(),
         bestScore,
         model.read(CellModel.Weights.CURRENT),
         progress.averaging() || savesPreview ? model.read(CellModel.Weights.AVERAGED) : null,
@@ -317,13 +325,13 @@ public final class Trainer implements AutoCloseable {
     float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
     TrainingStep step =
         joint == null
-            ? model.train(minibatch, carry, rate, updates)
-            : joint.train(minibatch, carry, rate, updates);
+            ? model.train(minibatch, rate, updates)
+            : joint.train(minibatch, rate, updates);
     progress = progress.step(positions, minibatch.targets().length, step.loss(), step.applied());
     if (joint != null) {
       progress = progress.countedAs(joint.stepped(), step.applied());
     }
-    carry = step.carry();
+
     listener.learned(step.loss(), joint == null ? rate : joint.rate(rate));
     if (!step.applied()) {
       return minibatch.targets().length;
@@ -406,7 +414,7 @@ public final class Trainer implements AutoCloseable {
         model,
         corpus.streams(Split.VALID, streams),
         sparesValidations ? Preview.TO_SHOW : Preview.TO_RANK,
-        carry,
+        model.state().carry(),
         nanoTime,
         listener::validating);
   }
@@ -429,7 +437,7 @@ public final class Trainer implements AutoCloseable {
   private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {
     if (skipsValidation(progress.epoch())) {
       progress = progress.nextPass().spent(spent.getAsDouble());
-      carry = new float[carry.length];
+      model.state().forget();
       return;
     }
     if (joint != null) { // all must validate the same weights, which decide the learning rate
@@ -442,7 +450,7 @@ public final class Trainer implements AutoCloseable {
       // the average starts with these weights
       model.write(CellModel.Weights.AVERAGED, model.read(CellModel.Weights.CURRENT));
     }
-    carry = new float[carry.length];
+    model.state().forget();
     progress = progress.spent(spent.getAsDouble());
     listener.epoch(
         new TrainingListener.Epoch(

@@ -14,6 +14,7 @@ import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.Drawn;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.languagemodel.model.SharedModel;
@@ -86,9 +87,11 @@ class MixedCellTest {
         SharedModel mixed = model(shape, shards)) {
       single.limitDepth(depth);
       mixed.limitDepth(depth);
-      TrainingStep expected = single.train(cell, MINIBATCH, carry, 1, 0);
+      Stepped expected = Stepped.train(single, cell, MINIBATCH, carry, 1, 0);
 
-      TrainingStep step = mixed.trainMixture(only(cell), cell, MINIBATCH, carry, 1, 0);
+      Stepped step =
+          Stepped.enqueued(
+              mixed, carry, () -> mixed.enqueueMixture(only(cell), cell, MINIBATCH, 1, 0));
 
       assertThat(step.loss()).isCloseTo(expected.loss(), within(1e-5f));
       assertThat(step.carry()).containsExactly(expected.carry(), within(1e-5f));
@@ -136,8 +139,7 @@ class MixedCellTest {
       }
 
       // A small step of descent lowers the loss by the rate times the squared gradient.
-      float[] zeros = new float[Drawn.BATCH * shape.state()];
-      TrainingStep before = model.trainMixture(mixture, like, MINIBATCH, zeros, 0.002f, 0);
+      TrainingStep before = model.trainMixture(mixture, like, MINIBATCH, 0.002f, 0);
       double fall = before.loss() - model.evaluateMixture(mixture, like, MINIBATCH).loss();
       assertThat(fall / (0.002 * Math.pow(before.gradientNorm(), 2))).isCloseTo(1, within(0.03));
     }

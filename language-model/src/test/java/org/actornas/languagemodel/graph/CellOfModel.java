@@ -32,7 +32,7 @@ record CellOfModel(
     implements AutoCloseable {
 
   interface Training {
-    TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter);
+    Stepped train(Minibatch minibatch, float[] carry, float learningRate, long counter);
   }
 
   interface Scoring {
@@ -54,7 +54,8 @@ record CellOfModel(
     return new CellOfModel(
         weights -> blocks.forEach(b -> model.write(b, weights.get(blocks.indexOf(b)))),
         () -> blocks.stream().map(model::read).toList(),
-        (minibatch, carry, rate, counter) -> model.train(cell, minibatch, carry, rate, counter),
+        (minibatch, carry, rate, counter) ->
+            Stepped.train(model, cell, minibatch, carry, rate, counter),
         (minibatch, carry) -> model.evaluate(cell, minibatch, carry),
         model::close);
   }
@@ -81,7 +82,7 @@ record CellOfModel(
         },
         () ->
             model.read(Weights.CURRENT).arrays().values().stream().map(FloatArray::values).toList(),
-        model::train,
+        (minibatch, carry, rate, counter) -> Stepped.train(model, minibatch, carry, rate, counter),
         (minibatch, carry) -> model.evaluate(Weights.CURRENT, minibatch, carry),
         model::close);
   }

@@ -226,7 +226,7 @@ class GradientTest {
     float[] carry = Drawn.state(counter);
     model.weights().accept(before);
 
-    TrainingStep step = model.training().train(minibatch, carry, LEARNING_RATE, counter);
+    Stepped step = model.training().train(minibatch, carry, LEARNING_RATE, counter);
     List<double[]> gradients = gradients(before, model.read().get());
     ReferenceModel reference = new ReferenceModel(shape, cell, ALL);
     DropoutMasks masks =
@@ -329,8 +329,7 @@ class GradientTest {
 
     try (CellOfModel model = wired.open(cell, shape, Regularization.none(25, 0.125f))) {
       model.weights().accept(before);
-      TrainingStep step =
-          model.training().train(Drawn.minibatch(1), Drawn.state(1), LEARNING_RATE, 1);
+      Stepped step = model.training().train(Drawn.minibatch(1), Drawn.state(1), LEARNING_RATE, 1);
 
       assertThat(step.gradientNorm()).isGreaterThan(0.125f);
       assertThat(norm(gradients(before, model.read().get()))).isCloseTo(0.125, within(1e-6));

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.GroupMatrix;
-import org.actornas.languagemodel.cell.TimeLoop;
+import org.actornas.languagemodel.ops.GraphScope;
+import org.actornas.languagemodel.scan.Sequences;
+import org.actornas.languagemodel.scan.TimeLoop;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class GroupMatrixTest {
       Ops tf = scope.tf();
       GroupMatrix matrix = new GroupMatrix(scope, scope.factor(tf.constant(w)), hidden);
       TimeLoop loop = TimeLoop.forward(scope, tf.constant(1));
-      TimeLoop.Sequences<TFloat32> products =
+      Sequences<TFloat32> products =
           loop.collect(
               List.of(
                   matrix.forward(loop, loop.invariant(scope.factor(tf.constant(p)))),

@@ -88,7 +88,7 @@ public class LstmPassTest {
       float step,
       double tolerance) {
     try (CellModel model = model(shape, weights)) {
-      model.train(text, state(model), 1, 0);
+      Stepped.train(model, text, state(model), 1, 0);
       WeightSet after = model.read(CellModel.Weights.CURRENT);
       weights
           .arrays()
@@ -118,6 +118,6 @@ public class LstmPassTest {
     values[index] += change;
     model.write(CellModel.Weights.CURRENT, weights);
     values[index] = before;
-    return model.train(text, state(model), 0, 0).loss();
+    return Stepped.train(model, text, state(model), 0, 0).loss();
   }
 }

@@ -82,7 +82,7 @@ class MemoryTest {
             Drawn.RANDOM)) {
       shape.blocks().forEach((block, size) -> model.write(block, Drawn.weights(1, size.size())));
       model.limitDepth(2);
-      model.train(cell, Drawn.minibatch(1), new float[Drawn.BATCH * shape.state()], 1, 0);
+      Stepped.train(model, cell, Drawn.minibatch(1), new float[Drawn.BATCH * shape.state()], 1, 0);
       return shape.blocks().keySet().stream()
           .collect(Collectors.toMap(block -> block, model::read));
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.languagemodel.cell.FixedArchitecture;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.GroupMatrix;
 import org.actornas.languagemodel.cell.TextInput;
 import org.actornas.languagemodel.cell.WeightsShape;
@@ -22,6 +21,7 @@ import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.languagemodel.model.SharedModel;
 import org.actornas.languagemodel.ops.CellWeights;
 import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.training.model.CellModel;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.languagemodel.training.model.WeightSet;
@@ -89,7 +89,7 @@ class MixedPrecisionTest {
             results.add(ReferenceModel.doubles(score.carry()));
             results.add(
                 new double[] {
-                  score.totalLoss(), model.train(Drawn.minibatch(1), state, 64, 1).loss()
+                  score.totalLoss(), Stepped.train(model, Drawn.minibatch(1), state, 64, 1).loss()
                 });
             model
                 .read(CellModel.Weights.CURRENT)
@@ -123,7 +123,7 @@ class MixedPrecisionTest {
                     .toArray());
             results.add(
                 ReferenceModel.doubles(
-                    model.train(CELL, Drawn.minibatch(1), Drawn.state(1), 64, 1).carry()));
+                    Stepped.train(model, CELL, Drawn.minibatch(1), Drawn.state(1), 64, 1).carry()));
             SHAPE.touchedBy(List.of(CELL)).stream()
                 .map(model::read)
                 .forEach(
@@ -228,7 +228,7 @@ class MixedPrecisionTest {
       CellWeights weights = shape.tensors(name -> scope.tf().placeholder(TFloat32.class));
       var _ =
           new LanguageModel(scope, shape.sizes(), 25, weights, new FixedArchitecture(shape.cell()))
-              .predict(TextInput.create(scope.tf(), shape.sizes()))
+              .predict(TextInput.create(scope, shape.sizes()))
               .gradients(Penalties.NONE, 1);
       return graph.toGraphDef().getNodeList();
     }

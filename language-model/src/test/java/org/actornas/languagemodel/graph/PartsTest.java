@@ -150,10 +150,11 @@ class PartsTest {
           .forEach((name, array) -> shared.write(block(own.cell(), name), array.values()));
       fixed.write(CellModel.Weights.CURRENT, weights);
 
-      TrainingStep step =
-          shared.train(own.cell(), TEXT, new float[Drawn.BATCH * all.sharedState()], 1, 0);
+      Stepped step =
+          Stepped.train(shared, own.cell(), TEXT, new float[Drawn.BATCH * all.sharedState()], 1, 0);
 
-      float loss = fixed.train(TEXT, new float[Drawn.BATCH * own.sizes().state()], 1, 0).loss();
+      float loss =
+          Stepped.train(fixed, TEXT, new float[Drawn.BATCH * own.sizes().state()], 1, 0).loss();
       assertThat(step.loss()).isCloseTo(loss, within(1e-5f));
       assertThat(step.carry()).hasSize(Drawn.BATCH * 2 * Drawn.HIDDEN);
       Map<BlockName, float[]> expected = new HashMap<>();

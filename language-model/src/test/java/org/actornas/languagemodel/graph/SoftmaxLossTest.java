@@ -3,7 +3,7 @@ package org.actornas.languagemodel.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.actornas.languagemodel.cell.GraphScope;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.params.ParameterizedTest;

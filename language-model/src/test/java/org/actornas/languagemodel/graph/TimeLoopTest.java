@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.actornas.languagemodel.cell.GraphScope;
-import org.actornas.languagemodel.cell.Tape;
-import org.actornas.languagemodel.cell.TimeLoop;
-import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
+import org.actornas.languagemodel.ops.GraphScope;
+import org.actornas.languagemodel.scan.Sequences;
+import org.actornas.languagemodel.scan.Tape;
+import org.actornas.languagemodel.scan.TimeLoop;
+import org.actornas.languagemodel.scan.TimeLoop.LoopVariable;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +71,7 @@ class TimeLoopTest {
     LoopVariable<TFloat32> number = loop.variable(zero);
     Operand<TFloat32> next = append(loop, number, loop.current(digits));
     var _ = number.update(next);
-    TimeLoop.Sequences<TFloat32> collected = loop.collect(List.of(number.value(), next));
+    Sequences<TFloat32> collected = loop.collect(List.of(number.value(), next));
 
     assertThat(value(collected.get(tf, 0))).containsExactly(32, 3, 0);
     assertThat(value(collected.get(tf, 1))).containsExactly(321, 32, 3);
@@ -83,8 +84,7 @@ class TimeLoopTest {
     Operand<TFloat32> digit = forward.current(digits);
     Operand<TFloat32> square = forward.tf().math.square(digit);
     Tape tape = new Tape(tf, forward, backward, List.of(digit, square));
-    TimeLoop.Sequences<TFloat32> replayed =
-        backward.collect(List.of(tape.replay(square), tape.replay(digit)));
+    Sequences<TFloat32> replayed = backward.collect(List.of(tape.of(square), tape.of(digit)));
 
     assertThat(value(replayed.get(tf, 0))).containsExactly(1, 4, 9);
     assertThat(value(replayed.get(tf, 1))).containsExactly(1, 2, 3);
@@ -98,8 +98,7 @@ class TimeLoopTest {
     TimeLoop backward = TimeLoop.backward(scope, steps);
     Operand<TFloat32> recorded = forward.tf().constant(new float[][] {{Float.NaN}});
     Tape tape = new Tape(tf, forward, backward, List.of(recorded));
-    Operand<TFloat32> checked =
-        backward.tf().debugging.checkNumerics(tape.replay(recorded), "replay");
+    Operand<TFloat32> checked = backward.tf().debugging.checkNumerics(tape.of(recorded), "replay");
 
     assertThatThrownBy(() -> value(backward.collect(List.of(checked)).get(tf, 0)))
         .isInstanceOf(TFInvalidArgumentException.class)

@@ -9,6 +9,7 @@ import org.actornas.languagemodel.dropout.Penalties;
 import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.graph.Drawn;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
@@ -34,7 +35,9 @@ class DeviceDeltasTest {
         model.write(block.name(), block.values());
         model.deltas().mark(block.name());
       }
-      assertThat(model.train(Drawn.cell(4, 0), Drawn.minibatch(0), Drawn.state(0), 40, 0).applied())
+      assertThat(
+              Stepped.train(model, Drawn.cell(4, 0), Drawn.minibatch(0), Drawn.state(0), 40, 0)
+                  .applied())
           .isTrue();
 
       for (BlockValue block : base) {

@@ -17,7 +17,7 @@ import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.Drawn;
 import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingStep;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
@@ -79,7 +79,7 @@ class SharedModelTest {
 
     try (SharedModel model = model(shape)) {
       for (int i = 0; i < 3; i++) {
-        model.train(cell, Drawn.minibatch(i), Drawn.state(i), 1, i);
+        Stepped.train(model, cell, Drawn.minibatch(i), Drawn.state(i), 1, i);
       }
 
       weights(shape)
@@ -133,7 +133,8 @@ class SharedModelTest {
       float[] carry = new float[2 * 16];
       float loss = Float.NaN;
       for (int step = 0; step < 500; step++) {
-        TrainingStep done = model.train(cell, repeating(text, step * 6, 6, 2), carry, 0.5f, step);
+        Stepped done =
+            Stepped.train(model, cell, repeating(text, step * 6, 6, 2), carry, 0.5f, step);
         carry = done.carry();
         loss = done.loss();
       }
@@ -165,7 +166,8 @@ class SharedModelTest {
       try (SharedModel model = model(SHAPE)) {
         float[] carry = new float[Drawn.BATCH * Drawn.HIDDEN];
         for (int i = 0; i < 20; i++) {
-          carry = model.train(Drawn.cell(5, i), Drawn.minibatch(i), carry, 0.5f, i).carry();
+          carry =
+              Stepped.train(model, Drawn.cell(5, i), Drawn.minibatch(i), carry, 0.5f, i).carry();
         }
         trained.add(bits(model, SHAPE));
       }
@@ -177,11 +179,11 @@ class SharedModelTest {
   @Test
   void another_counter_draws_another_dropout() {
     try (SharedModel model = model(SHAPE)) {
-      float once = model.train(CELL, Drawn.minibatch(0), Drawn.state(0), 0, 1).loss();
+      float once = Stepped.train(model, CELL, Drawn.minibatch(0), Drawn.state(0), 0, 1).loss();
 
-      assertThat(model.train(CELL, Drawn.minibatch(0), Drawn.state(0), 0, 1).loss())
+      assertThat(Stepped.train(model, CELL, Drawn.minibatch(0), Drawn.state(0), 0, 1).loss())
           .isEqualTo(once);
-      assertThat(model.train(CELL, Drawn.minibatch(0), Drawn.state(0), 0, 2).loss())
+      assertThat(Stepped.train(model, CELL, Drawn.minibatch(0), Drawn.state(0), 0, 2).loss())
           .isNotEqualTo(once);
     }
   }
@@ -195,7 +197,7 @@ class SharedModelTest {
       model.write(CellBlocks.RECURRENT, recurrent);
       List<int[]> before = bits(model, SHAPE);
 
-      TrainingStep step = model.train(CELL, Drawn.minibatch(0), Drawn.state(0), 1, 0);
+      Stepped step = Stepped.train(model, CELL, Drawn.minibatch(0), Drawn.state(0), 1, 0);
 
       assertThat(step.applied()).isFalse();
       assertThat(Float.isFinite(step.loss()) && Float.isFinite(step.gradientNorm())).isFalse();
@@ -210,8 +212,8 @@ class SharedModelTest {
     Arrays.fill(poison, Float.NaN);
 
     try (SharedModel model = model(SHAPE)) {
-      TrainingStep dropped = model.train(CELL, Drawn.minibatch(0), poison, 1, 0);
-      TrainingStep next = model.train(CELL, Drawn.minibatch(1), dropped.carry(), 1, 1);
+      Stepped dropped = Stepped.train(model, CELL, Drawn.minibatch(0), poison, 1, 0);
+      Stepped next = Stepped.train(model, CELL, Drawn.minibatch(1), dropped.carry(), 1, 1);
 
       assertThat(dropped.applied()).isFalse();
       assertThat(next.applied()).isTrue();
@@ -265,7 +267,7 @@ class SharedModelTest {
       // the loss rises by just under 500, because suppressing word 3 makes the other two targets
       // slightly more likely
       assertThat(total - before).isBetween(499.0, 500.0);
-      assertThat(model.train(CELL, minibatch, carry, 0, 0).applied()).isTrue();
+      assertThat(Stepped.train(model, CELL, minibatch, carry, 0, 0).applied()).isTrue();
     }
   }
 
@@ -279,7 +281,7 @@ class SharedModelTest {
           .hasMessage("a cell of 2 nodes does not fit weights for 5");
       assertThatThrownBy(() -> model.evaluate(CELL, minibatch, new float[4]))
           .hasMessage("the state has 4 values. 3 streams need 15.");
-      assertThatThrownBy(() -> model.train(CELL, Drawn.minibatch(0, 4, 2), new float[10], 1, 0))
+      assertThatThrownBy(() -> model.train(CELL, Drawn.minibatch(0, 4, 2), 1, 0))
           .hasMessageContaining("2 streams of 4 steps. Training takes 3 streams of at most 4.");
       assertThatThrownBy(() -> model.write(CellBlocks.RECURRENT, new float[3]))
           .hasMessage("3 values were given for block recurrent. It has 50.");

@@ -11,6 +11,7 @@ import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.Drawn;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.languagemodel.model.SharedModel;
 import org.actornas.languagemodel.model.SharedOptimizer;
@@ -51,8 +52,8 @@ class LazyAdamTest {
         Map<BlockName, float[]> before = new HashMap<>();
         SHAPE.blocks().keySet().forEach(block -> before.put(block, adam.read(block)));
         before.forEach(sgd::write);
-        var unused = sgd.train(CELL, Drawn.minibatch(step), CARRY, 1e4f, 0);
-        unused = adam.train(CELL, Drawn.minibatch(step), CARRY, RATE, 0);
+        var unused = Stepped.train(sgd, CELL, Drawn.minibatch(step), CARRY, 1e4f, 0);
+        unused = Stepped.train(adam, CELL, Drawn.minibatch(step), CARRY, RATE, 0);
 
         for (Map.Entry<BlockName, float[]> block : before.entrySet()) {
           float[] expected = block.getValue();
@@ -79,8 +80,9 @@ class LazyAdamTest {
 
       float[] broken = new float[CARRY.length];
       Arrays.fill(broken, Float.NaN);
-      assertThat(adam.train(CELL, Drawn.minibatch(4), broken, RATE, 0).applied()).isFalse();
-      var _ = adam.train(CELL, Drawn.minibatch(4), CARRY, RATE, 0);
+      assertThat(Stepped.train(adam, CELL, Drawn.minibatch(4), broken, RATE, 0).applied())
+          .isFalse();
+      var _ = Stepped.train(adam, CELL, Drawn.minibatch(4), CARRY, RATE, 0);
       assertThat(adam.evaluate(CELL, Drawn.minibatch(4), CARRY).perplexity()).isFinite();
     }
   }

@@ -487,6 +487,10 @@ public enum LogEvent implements Labelled {
       List.of("worker", "doing", "tasks", "busy", "tokens_per_second", "seconds_per_task", "loss"),
       "What a worker is `doing`, every 30 seconds. The other values cover the time since its last such line: `tasks` are those finished, `busy` is the share"
           + " of the time in which it computes and does not wait for its team, and `loss` is that of the latest task. The worker's node logs it."),
+  WORKER_COMPILED(
+      Level.INFO,
+      List.of("worker", "seconds"),
+      "A worker has waited for the compiler, or for its cache. That time counts in no measured speed. The worker's node logs it."),
   WORKER_LEFT(
       Level.INFO,
       List.of("worker", "leases_lost"),

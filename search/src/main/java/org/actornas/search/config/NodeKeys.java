@@ -14,6 +14,7 @@ final class NodeKeys {
           "nas.tensorflow.intra-op-threads",
           "nas.tensorflow.inter-op-threads",
           "nas.tensorflow.gpu-math",
+          "nas.tensorflow.compile",
           "nas.log",
           "akka");
 

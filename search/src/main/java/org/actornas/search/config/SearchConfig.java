@@ -35,6 +35,7 @@ import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.strategies.proposal.Replacement;
 import org.actornas.strategies.proposal.StartingPoint;
 import org.actornas.strategies.steering.BoundTurns;
+import org.actornas.tensorflow.Compile;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.MatrixUnits;
@@ -68,6 +69,7 @@ public record SearchConfig(
     Weights weights,
     Threads threads,
     GpuMath gpuMath,
+    Compile compile,
     PrecisionChoice precision,
     Log log,
     Shipping shipping,
@@ -534,6 +536,7 @@ public record SearchConfig(
             true),
         node.threads().chosen(trainedHidden(), cores),
         node.gpuMath(),
+        node.compile(),
         precision.onNode(
             trainedHidden(),
             text().isPresent() ? node.workers().devices() : List.of(),
@@ -671,6 +674,6 @@ public record SearchConfig(
       throw new IllegalStateException("TensorFlow's threads were not chosen: " + threads);
     }
     return new SessionSettings(
-        device, threads.intraOp(), threads.interOp(), precision.ofSessions());
+        device, threads.intraOp(), threads.interOp(), precision.ofSessions(), compile.on(device));
   }
 }

@@ -61,6 +61,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.Key.Range;
 import org.actornas.strategies.proposal.Replacement;
+import org.actornas.tensorflow.Compile;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.text.corpus.Reading;
@@ -406,6 +407,7 @@ final class SearchKeys {
               whole("tensorflow.intra-op-threads", 0, 1024),
               whole("tensorflow.inter-op-threads", 0, 1024)),
           choice("tensorflow.gpu-math", GpuMath.class),
+          choice("tensorflow.compile", Compile.class),
           choice("tensorflow.precision", PrecisionChoice.class),
           record(
               SearchConfig.Log.class,

@@ -281,7 +281,7 @@ public final class SettingNotes {
         withKind + ", but only with kind = command");
     idle(
         true,
-        "tensorflow.gpu-math tensorflow.precision",
+        "tensorflow.gpu-math tensorflow.compile tensorflow.precision",
         withKind + ", because the program does the computing");
     float factor = config.search().shared().learningRate().initial();
     if (factor < 1 / USUAL_FACTOR || factor > USUAL_FACTOR) {

@@ -48,7 +48,10 @@ import org.actornas.strategies.proposal.StartingPoint;
 import org.actornas.strategies.steering.BoundTurns;
 import org.actornas.strategies.steering.SteeringBound;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.GpuException;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.ProcessEnd;
+import org.actornas.tensorflow.SessionSettings;
 import org.actornas.transfer.FolderCopier;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
@@ -61,6 +64,9 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the parts of a search from its configuration and its {@link Workload}. */
 public final class SearchParts {
+
+  /** With fewer controller steps in an epoch, a GPU would not repay the time to compile them. */
+  private static final int STEPS_FOR_GPU = 500;
 
   private final SearchConfig config;
   private final Problem problem;
@@ -305,6 +311,11 @@ public final class SearchParts {
     return corpusFacts().map(problem::workOn).orElse(problem);
   }
 
+  private boolean hasOnlyGpus() {
+    List<Device> devices = config.tensorFlowDevices();
+    return !devices.isEmpty() && devices.stream().allMatch(Device::isGpu);
+  }
+
   private Parallelism parallelism() {
     SearchConfig.Workers workers = config.workers();
     // in a lease, an architecture is a list of varints with a tag and a length
@@ -320,7 +331,12 @@ public final class SearchParts {
         workers.roundSize(),
         workers.trainAtOnce(),
         config.weights().momentum() == SearchConfig.Momentum.ALWAYS,
-        new LeaseLengths((int) Math.min(grown, most), workers.leaseLength(), most),
+        new LeaseLengths(
+            (int) Math.min(grown, most),
+            workers.leaseLength(),
+            most,
+            workers.maxLeaseGrowth() > 1 ? Math.min(most, LeaseLengths.ON_GPU) : 0,
+            hasOnlyGpus()),
         config.weights().compression(),
         weightsBytes(),
         new TeamRules(
@@ -332,11 +348,35 @@ public final class SearchParts {
   }
 
   /**
-   * Opens the strategy. Its network is small and always runs on the CPU.
+   * Opens the strategy on the CPU.
    *
    * @param saved what the strategy has learned before; empty if it starts untrained
    */
   public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
+    return strategy(saved, Device.CPU);
+  }
+
+  /**
+   * Returns the device for the policy: this node's first GPU, if the search has enough controller
+   * steps to repay the time to compile them.
+   */
+  public Device policyDevice() {
+
+    return config.tensorFlowDevices().stream()
+        .filter(
+            device ->
+                device.isGpu() && config.compile().on(device) && Gpus.model(device).isPresent())
+        .filter(device -> SearchProgram.settings(config, device).command().isEmpty())
+        .filter(
+            _ ->
+                config.run().strategy().hasPolicy()
+                    && config.search().controller().steps() >= STEPS_FOR_GPU)
+        .findFirst()
+        .orElse(Device.CPU);
+  }
+
+  /** Opens the strategy. If a GPU is not usable, the CPU takes its place. */
+  public SearchStrategy strategy(Optional<PolicySnapshot> saved, Device device) {
     SearchStrategy plain =
         java.flatMap(JavaParts::explorer)
             .or(
@@ -355,7 +395,7 @@ public final class SearchParts {
                         objectivesOfStrategy(),
                         problem.revisitsArchitectures(),
                         random(),
-                        config.session(Device.CPU)));
+                        sessionOn(device)));
     float uniform = config.supernet().uniformShare();
     List<SteeringBound> bounds = config.goals().steering(problem.space());
     Optional<BoundTurns> turns = config.boundTurns();
@@ -372,6 +412,17 @@ public final class SearchParts {
     } catch (RuntimeException e) {
       strategy.close();
       throw e;
+    }
+  }
+
+  private SessionSettings sessionOn(Device device) {
+    try {
+      if (device.isGpu()) {
+        var _ = Gpus.open(config.session(device), config.gpuMath());
+      }
+      return config.session(device);
+    } catch (GpuException e) { // a node with workers has refused such a GPU at its start
+      return config.session(Device.CPU);
     }
   }
 
@@ -422,10 +473,13 @@ public final class SearchParts {
     return java.isPresent() ? (resource, failure) -> {} : OutOfMemoryEnd.ofThisProcess();
   }
 
-  public WorkerSettings workerSettings() {
+  public WorkerSettings workerSettings(Device device) {
     SearchConfig.Recovery recovery = config.workers().recovery();
     return new WorkerSettings(
-        config.workers().leaseTimeout(), recovery.retryDelay(), recovery.maxRetryDelay());
+        config.workers().leaseTimeout(),
+        recovery.retryDelay(),
+        recovery.maxRetryDelay(),
+        sharedCorpus().isPresent() && config.compile().on(device));
   }
 
   /** Returns a unique number for the name of an actor. */

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.strategies.proposal.PolicySnapshot;
 import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.UpdateGuard;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
+import org.tensorflow.Output;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
@@ -24,9 +26,7 @@ final class Adam {
   private static final float BETA_2 = 0.999f;
   private static final float EPSILON = 1e-8f;
 
-  private final Placeholder<TFloat32> beta1Power; // []
-  private final Placeholder<TFloat32> beta2Power; // []
-  private final Placeholder<TFloat32> learningRate; // []
+  private final Placeholder<TFloat32> numbers; // the learning rate, and the powers of both betas
   private final Operand<TFloat32> gradientNorm; // []
   private final Operand<TBool> taken; // []
   private final List<Op> steps = new ArrayList<>();
@@ -34,21 +34,23 @@ final class Adam {
   /**
    * Adds the step to the graph.
    *
+   * @param isCompiled whether XLA compiles the step
    * @param gradients the gradient of each variable that the step changes
    * @param loss a scalar. The step is taken only if the loss is finite
    */
   Adam(
       Ops tf,
+      boolean isCompiled,
       Variables variables,
       Map<Variable, Operand<TFloat32>> gradients,
       Operand<TFloat32> loss) {
-    this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    this.beta1Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    this.beta2Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+    this.numbers = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(3)));
+    List<Output<TFloat32>> each = tf.unstack(numbers, 3L).output();
     List<Operand<TFloat32>> halfSquares = new ArrayList<>();
     gradients.values().forEach(gradient -> halfSquares.add(tf.nn.l2Loss(gradient)));
     this.gradientNorm = tf.math.sqrt(tf.math.mul(tf.constant(2f), tf.math.addN(halfSquares)));
     this.taken = tf.math.logicalAnd(tf.math.isFinite(gradientNorm), tf.math.isFinite(loss));
+    UpdateGuard guard = UpdateGuard.of(tf, isCompiled, each.get(0), taken);
     for (Map.Entry<Variable, Operand<TFloat32>> gradient : gradients.entrySet()) {
       Variable variable = gradient.getKey();
       steps.add(
@@ -60,14 +62,13 @@ final class Adam {
               variables
                   .add(variable.name() + PolicySnapshot.SECOND_MOMENT, variable.shape())
                   .handle(),
-              beta1Power,
-              beta2Power,
-              learningRate,
-              tf.constant(BETA_1),
-              tf.constant(BETA_2),
+              each.get(1),
+              each.get(2),
+              guard.rate(),
+              guard.decay(BETA_1),
+              guard.decay(BETA_2),
               tf.constant(EPSILON),
-              // if "taken" is false, this output is absent and TensorFlow skips the step
-              tf.switchCond(gradient.getValue(), taken).outputTrue()));
+              guard.guarded(gradient.getValue())));
     }
   }
 
@@ -85,15 +86,22 @@ final class Adam {
   }
 
   /**
-   * Configures a run to apply one Adam update.
+   * Feeds the numbers of one step.
    *
    * @param step the step number, starting at 1
    */
-  void addTo(Feeds run, long step, float rate) {
-    run.scalar(learningRate, rate);
+  Feeds feed(Feeds run, long step, float rate) {
     // StrictMath gives the same bits on every JVM
-    run.scalar(beta1Power, (float) StrictMath.pow(BETA_1, (double) step));
-    run.scalar(beta2Power, (float) StrictMath.pow(BETA_2, (double) step));
-    steps.forEach(run::target);
+    float[] values = {
+      rate,
+      (float) StrictMath.pow(BETA_1, (double) step),
+      (float) StrictMath.pow(BETA_2, (double) step)
+    };
+    return run.array(numbers, numbers.shape(), values);
+  }
+
+  /** The operations that change the variables. */
+  List<Op> updates() {
+    return steps;
   }
 }

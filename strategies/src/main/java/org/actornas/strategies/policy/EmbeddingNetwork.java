@@ -104,7 +104,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
         tf.math.sub(
             tf.math.mean(tf.math.squaredDifference(predicted, scores), tf.constant(0)),
             tf.math.mul(tf.constant(kind.reconstruction), coder.logLikelihood(embedding, choices)));
-    this.adam = new Adam(tf, variables, variables.gradients(loss), loss);
+    this.adam = new Adam(tf, false, variables, variables.gradients(loss), loss);
 
     List<Operand<TFloat32>> path = new ArrayList<>();
     Operand<TFloat32> point = embedding;
@@ -169,7 +169,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
     }
     for (int step = 1; step <= kind.steps; step++) {
       try (Feeds run = runOn(architectures, space.size())) {
-        adam.addTo(run, step, kind.learningRate);
+        adam.updates().forEach(adam.feed(run, step, kind.learningRate)::target);
         run.array(this.scores, Shape.of(targets.length), targets).run().close();
       }
     }

@@ -1,6 +1,8 @@
 package org.actornas.strategies.policy;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.tensorflow.Feeds;
@@ -35,12 +37,19 @@ record PolicyBatch(
         tf.placeholder(TFloat32.class, vector));
   }
 
-  /** Feeds some architectures to a run. */
-  void feed(Feeds run, List<Architecture> architectures) {
-    int count = architectures.size();
-    int[] decisionsOf = layout.decisionsOf(architectures);
+  /**
+   * Feeds some architectures to a run.
+   *
+   * @param count the number of rows. Those beyond the architectures have the weight 0
+   * @param among the number of architectures in the mean, of which these may be a shard
+   */
+  void feed(Feeds run, List<Architecture> architectures, int count, int among) {
+    List<Architecture> rows = new ArrayList<>(architectures);
+    rows.addAll(
+        Collections.nCopies(count - rows.size(), Architecture.of(new int[layout.decisions()])));
+    int[] decisionsOf = layout.decisionsOf(rows);
     float[] shares = new float[count];
-    Arrays.fill(shares, 1f / count);
+    Arrays.fill(shares, 0, architectures.size(), 1f / among);
 
     Shape matrix = Shape.of(layout.decisions(), count);
     run.array(inputs, matrix, layout.inputsOf(decisionsOf, count))

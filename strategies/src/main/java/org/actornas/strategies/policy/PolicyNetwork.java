@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -12,15 +13,16 @@ import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.strategies.policy.PolicyTrainingGraph.Experience;
-import org.actornas.strategies.policy.ReconstructionGraph.Reconstruction;
 import org.actornas.strategies.proposal.PolicySnapshot;
 import org.actornas.strategies.proposal.SampledArchitecture;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Graph;
+import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
 
 /**
  * The controller of ENAS: an LSTM that samples one decision per step and feeds it back as the next
@@ -30,6 +32,9 @@ import org.tensorflow.op.Ops;
  * <p>Owns a graph and a session until it is closed.
  */
 public final class PolicyNetwork implements AutoCloseable {
+  /** With fewer rows in a shard, its products would be slow. */
+  private static final int MAX_SHARDS = 4;
+
   private final Logits logits;
   private final Graph graph;
   private final Session session;
@@ -42,7 +47,7 @@ public final class PolicyNetwork implements AutoCloseable {
   /** The result of {@link #reconstruct}, cached for the next update. */
   private Optional<Prepared> prepared = Optional.empty();
 
-  private record Prepared(List<Architecture> remembered, Reconstruction reconstruction) {}
+  private record Prepared(List<Architecture> remembered, double loss) {}
 
   private PolicyNetwork(
       Graph graph,
@@ -52,20 +57,29 @@ public final class PolicyNetwork implements AutoCloseable {
       SessionSettings sessionSettings,
       AuxiliaryTask auxiliary) {
     this.graph = graph;
-    Ops tf = Ops.create(graph);
+    Ops tf = sessionSettings.device().operations(graph);
     DecisionLayout layout = DecisionLayout.ofBins(space);
+    // XLA does not know the operation of a FusedLstm.
+    PolicyScope scope = new PolicyScope(tf, sessionSettings.compiles() && !layout.isLong());
+    int shards =
+        sessionSettings.device().isGpu() || scope.isCompiled()
+            ? 1
+            : Math.min(MAX_SHARDS, sessionSettings.interOpThreads());
     this.logits = Logits.of(layout, settings.logits());
     this.variables = new Variables(tf);
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
-    this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
+    this.sampling = new SamplingGraph(scope.named("sampling"), layout, settings, policy, random);
     this.reconstructionGraph =
         auxiliary == AuxiliaryTask.RECONSTRUCTION
-            ? Optional.of(new ReconstructionGraph(tf, layout, settings, variables, policy))
+            ? Optional.of(
+                new ReconstructionGraph(
+                    scope.named("reconstruction"), shards, layout, settings, variables, policy))
             : Optional.empty();
-    List<Variable> reconstructing =
-        reconstructionGraph.map(ReconstructionGraph::variables).orElse(List.of());
+    Map<Variable, Operand<TFloat32>> reconstructed =
+        reconstructionGraph.map(ReconstructionGraph::gradients).orElse(Map.of());
     this.training =
-        new PolicyTrainingGraph(tf, layout, settings, variables, policy, auxiliary, reconstructing);
+        new PolicyTrainingGraph(
+            scope.named("update"), layout, settings, variables, policy, auxiliary, reconstructed);
     this.session = sessionSettings.sequential().open(graph);
   }
 
@@ -95,8 +109,8 @@ public final class PolicyNetwork implements AutoCloseable {
   }
 
   /**
-   * Samples architectures {@code firstCounter .. firstCounter + count - 1}. For a given policy and
-   * seed, the same counter always gives exactly the same sample.
+   * Samples architectures {@code firstCounter .. firstCounter + count - 1}. The random numbers of a
+   * sample depend only on the seed and its counter.
    */
   public List<SampledArchitecture> sample(long firstCounter, int count) {
     return sampling.sample(session, firstCounter, count);
@@ -154,11 +168,11 @@ public final class PolicyNetwork implements AutoCloseable {
                 each -> new Prepared(remembered, each.reconstruct(session, remembered)));
   }
 
-  private Optional<Reconstruction> reconstruction(List<Architecture> remembered) {
+  private OptionalDouble reconstruction(List<Architecture> remembered) {
     if (prepared.filter(each -> each.remembered().equals(remembered)).isEmpty()) {
       reconstruct(remembered);
     }
-    return prepared.map(Prepared::reconstruction);
+    return prepared.stream().mapToDouble(Prepared::loss).findFirst();
   }
 
   /** Returns the gradient that {@link #update} would use, by variable. */

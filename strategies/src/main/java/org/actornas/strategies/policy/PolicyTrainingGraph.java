@@ -1,12 +1,9 @@
 package org.actornas.strategies.policy;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.AuxiliaryTask;
@@ -14,8 +11,8 @@ import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.runs.results.PolicyUpdate.Outcome;
-import org.actornas.strategies.policy.ReconstructionGraph.Reconstruction;
 import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.tensorflow.Computation;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
@@ -43,18 +40,15 @@ final class PolicyTrainingGraph {
   private final PolicyBatch batch;
   private final Operand<TFloat32> advantages; // each divided by R, [R]
 
-  private final Operand<TFloat32> policyGradientLoss; // []
+  private final PolicyScope scope;
   private final Operand<TFloat32> meanEntropy; // []
   private final Operand<TFloat32> logProbabilities; // [D, R]
-  private final Operand<TFloat32> entropies; // [D, R]
-  private final Operand<TFloat32> argmaxProbabilities; // [D, R]
-  private final Operand<TFloat32> finalHidden; // [R, H]
-
-  /** The inputs for the gradient of w * L_Sup. They are zero unless they are fed. */
-  private final Map<Variable, Operand<TFloat32>> reconstructionGradients = new HashMap<>();
+  private final Operand<TFloat32> reconstructs; // 1 if the update has L_Sup, and else 0
 
   private final Map<Variable, Operand<TFloat32>> gradients; // of L
   private final Adam adam;
+  private final Computation update;
+  private final Computation trace;
 
   /**
    * The sampled architectures that an update learns from.
@@ -77,17 +71,18 @@ final class PolicyTrainingGraph {
    * Adds the update to the graph.
    *
    * @param auxiliary the task whose loss is added to L_PG
-   * @param reconstructing the variables that affect L_Sup
+   * @param reconstructed the latest gradient of w * L_Sup, by variable
    */
   PolicyTrainingGraph(
-      Ops tf,
+      PolicyScope scope,
       DecisionLayout layout,
       PolicySettings settings,
       Variables variables,
       PolicyVariables policy,
       AuxiliaryTask auxiliary,
-      List<Variable> reconstructing) {
-    this.tf = tf;
+      Map<Variable, Operand<TFloat32>> reconstructed) {
+    this.scope = scope;
+    this.tf = scope.tf();
     this.layout = layout;
     this.settings = settings;
     TeacherForcing forcing = TeacherForcing.add(tf, layout, settings, variables, policy);
@@ -98,11 +93,11 @@ final class PolicyTrainingGraph {
     List<Operand<TFloat32>> hidden = forcing.hidden();
     Distributions distributions = forcing.distributions(hidden);
     this.logProbabilities = distributions.logProbabilitiesOf(forcing.oneHot());
-    this.entropies = distributions.entropies();
-    this.argmaxProbabilities = distributions.maxima();
-    this.finalHidden = hidden.get(hidden.size() - 1);
+    Operand<TFloat32> entropies = distributions.entropies();
+
+    Operand<TFloat32> finalHidden = hidden.get(hidden.size() - 1);
     this.meanEntropy = total(tf.math.mul(entropies, batch.weights()));
-    this.policyGradientLoss = policyGradientLoss();
+    Operand<TFloat32> policyGradientLoss = policyGradientLoss();
     Operand<TFloat32> loss = policyGradientLoss;
     if (auxiliary == AuxiliaryTask.REWARD) {
       RewardReadout readout = RewardReadout.add(variables, settings.hidden());
@@ -110,16 +105,19 @@ final class PolicyTrainingGraph {
     }
 
     this.gradients = new LinkedHashMap<>(variables.gradients(loss));
-    for (Variable variable : reconstructing) {
-      Operand<TFloat32> input =
-          tf.placeholderWithDefault(
-              tf.zeros(tf.constant(variable.shape()), TFloat32.class), variable.shape());
-      reconstructionGradients.put(variable, input);
-      // The identity lets gradients() fetch this input.
-      // TensorFlow cannot feed and fetch the same tensor.
-      gradients.merge(variable, tf.identity(input), tf.math::add);
-    }
-    this.adam = new Adam(tf, variables, gradients, loss);
+    this.reconstructs = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+    Operand<TBool> counts = tf.math.greater(reconstructs, tf.constant(0f));
+    reconstructed.forEach(
+        (variable, gradient) ->
+            gradients.merge(variable, tf.select(counts, gradient, tf.constant(0f)), tf.math::add));
+    this.adam = new Adam(tf, scope.isCompiled(), variables, gradients, loss);
+    this.update =
+        scope.computation(
+            List.of(policyGradientLoss, meanEntropy, adam.gradientNorm(), adam.taken()),
+            adam.updates());
+    this.trace =
+        scope.computation(
+            List.of(logProbabilities, entropies, distributions.maxima(), finalHidden), List.of());
   }
 
   /**
@@ -141,57 +139,44 @@ final class PolicyTrainingGraph {
    * Takes a step of Adam.
    *
    * @param step the step number, starting at 1
-   * @param reconstruction L_Sup and its gradient for the current policy; empty if there is nothing
-   *     to reconstruct
+   * @param reconstruction L_Sup, whose gradient was computed for the current policy; empty if there
+   *     is nothing to reconstruct
    */
   PolicyUpdate update(
       Session session,
       long step,
       float rateFactor,
       Experience experience,
-      Optional<Reconstruction> reconstruction) {
+      OptionalDouble reconstruction) {
     try (Feeds run = new Feeds(session)) {
       feed(run, experience, reconstruction);
-      adam.addTo(run, step, rateFactor * settings.learningRate());
-      run.fetch(policyGradientLoss).fetch(meanEntropy);
-      run.fetch(adam.gradientNorm()).fetch(adam.taken());
-      try (Result result = run.run()) {
+      try (Result result = update.run(adam.feed(run, step, rateFactor * settings.learningRate()))) {
         return new PolicyUpdate(
             ((TBool) result.get(3)).getBoolean() ? Outcome.APPLIED : Outcome.DROPPED_NOT_FINITE,
             Feeds.scalar(result, 0),
-            reconstruction
-                .map(Reconstruction::loss)
-                .map(OptionalDouble::of)
-                .orElse(OptionalDouble.empty()),
+            reconstruction,
             Feeds.scalar(result, 1),
             Feeds.scalar(result, 2));
       }
     }
   }
 
-  private void feed(Feeds run, Experience experience, Optional<Reconstruction> reconstruction) {
-    batch.feed(run, experience.architectures());
-    float[] divided = experience.advantages().clone();
-    for (int row = 0; row < divided.length; row++) {
-      divided[row] /= divided.length;
+  private void feed(Feeds run, Experience experience, OptionalDouble reconstruction) {
+    int count = experience.architectures().size();
+    float[] divided = new float[scope.rowsFor(count)];
+    for (int row = 0; row < count; row++) {
+      divided[row] = experience.advantages()[row] / count;
     }
-    run.array(advantages, Shape.of(divided.length), divided);
-    if (reconstruction.isPresent()) {
-      Map<String, float[]> values = reconstruction.get().gradients();
-      reconstructionGradients.forEach(
-          (variable, input) -> {
-            float[] gradient = Objects.requireNonNull(values.get(variable.name()));
-            run.array(input, variable.shape(), gradient);
-          });
-    }
+    batch.feed(run, experience.architectures(), divided.length, count);
+    run.array(advantages, Shape.of(divided.length), divided)
+        .scalar(reconstructs, reconstruction.isPresent() ? 1f : 0f);
   }
 
   /** Computes the policy's distributions for given architectures. */
   List<SampledArchitecture> trace(Session session, List<Architecture> architectures) {
     try (Feeds run = new Feeds(session)) {
-      batch.feed(run, architectures);
-      run.fetch(logProbabilities).fetch(entropies).fetch(argmaxProbabilities).fetch(finalHidden);
-      try (Result result = run.run()) {
+      batch.feed(run, architectures, scope.rowsFor(architectures.size()), architectures.size());
+      try (Result result = trace.run(run)) {
         DecisionColumns columns =
             DecisionColumns.read(layout.decisions(), settings.hidden(), result);
         List<SampledArchitecture> traces = new ArrayList<>();
@@ -208,7 +193,7 @@ final class PolicyTrainingGraph {
    * change.
    */
   Map<String, float[]> gradients(
-      Session session, Experience experience, Optional<Reconstruction> reconstruction) {
+      Session session, Experience experience, OptionalDouble reconstruction) {
     try (Feeds run = new Feeds(session)) {
       feed(run, experience, reconstruction);
       gradients.values().forEach(run::fetch);

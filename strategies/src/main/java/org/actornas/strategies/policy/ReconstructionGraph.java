@@ -1,16 +1,25 @@
 package org.actornas.strategies.policy;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.PolicySettings;
+import org.actornas.tensorflow.Computation;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 
 /**
  * Computes the reconstruction loss L_Sup and its gradient for architectures from the memory buffer.
@@ -23,32 +32,54 @@ final class ReconstructionGraph {
   private final Ops tf;
   private final DecisionLayout layout;
   private final TeacherForcing forcing;
-  private final Operand<TFloat32> loss; // []
-  private final Map<Variable, Operand<TFloat32>> gradients;
+  private final PolicyScope scope;
+
+  private final int shards;
+  private final Operand<TInt32> shard; // the number of the one that is computed, a scalar
+
+  /** The latest gradient of w * L_Sup for each variable. It stays on the device for the update. */
+  private final Map<Variable, Operand<TFloat32>> gradients = new LinkedHashMap<>();
+
+  private final Computation computation;
 
   /**
-   * The reconstruction loss L_Sup for a sample from the memory buffer.
+   * Adds the loss to the graph. Some forms of the loss add variables of their own.
    *
-   * @param gradients the row-major gradients of w * L_Sup, keyed by variable name
+   * @param shards the number of threads that divide the architectures among them
    */
-  record Reconstruction(double loss, Map<String, float[]> gradients) {}
-
-  /** Adds the loss to the graph. Some forms of the loss add variables of their own. */
   ReconstructionGraph(
-      Ops tf,
+      PolicyScope scope,
+      int shards,
       DecisionLayout layout,
       PolicySettings settings,
       Variables variables,
       PolicyVariables policy) {
-    this.tf = tf;
+    this.scope = scope;
+    this.tf = scope.tf();
     this.layout = layout;
+    this.shards = shards;
+    this.shard = tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar()));
     this.forcing = TeacherForcing.add(tf, layout, settings, variables, policy);
-    this.loss =
+    Operand<TFloat32> loss =
         layout.decisions() == 1
             ? tf.constant(0f) // with a single decision, there is nothing to reconstruct
             : loss(settings, variables);
-    this.gradients =
-        variables.gradients(tf.math.mul(tf.constant(settings.reconstruction().weight()), loss));
+    List<Op> keeping = new ArrayList<>();
+    variables
+        .gradients(tf.math.mul(tf.constant(settings.reconstruction().weight()), loss))
+        .forEach(
+            (variable, gradient) -> {
+              Variable kept =
+                  variables.addTemporary(
+                      variable.name() + "/reconstruction", variable.shape().prepend(shards));
+              gradients.put(variable, tf.reduceSum(kept.value(), tf.constant(0)));
+              keeping.add(
+                  shards == 1
+                      ? tf.assignVariableOp(
+                          kept.handle(), tf.reshape(gradient, tf.constant(kept.shape())))
+                      : tf.resourceScatterUpdate(kept.handle(), shard, gradient));
+            });
+    this.computation = scope.computation(List.of(loss), keeping);
   }
 
   private Operand<TFloat32> loss(PolicySettings settings, Variables variables) {
@@ -84,19 +115,29 @@ final class ReconstructionGraph {
         oneHot, tf.constant(new int[3]), tf.constant(new int[] {layout.decisions() - 1, -1, -1}));
   }
 
-  /** Returns the variables that affect L_Sup. */
-  List<Variable> variables() {
-    return List.copyOf(gradients.keySet());
+  /** Returns the latest gradient of each variable that affects L_Sup. */
+  Map<Variable, Operand<TFloat32>> gradients() {
+    return gradients;
   }
 
-  /** Computes L_Sup and its gradient. The policy does not change. */
-  Reconstruction reconstruct(Session session, List<Architecture> remembered) {
-    try (Feeds run = new Feeds(session)) {
-      forcing.batch().feed(run, remembered);
-      gradients.values().forEach(run::fetch);
-      try (Result result = run.fetch(loss).run()) {
-        return new Reconstruction(
-            Feeds.scalar(result, gradients.size()), Variables.arrays(variables(), result));
+  /** Computes the {@link #gradients}, and returns L_Sup. The policy does not change. */
+  double reconstruct(Session session, List<Architecture> remembered) {
+    double[] losses =
+        IntStream.range(0, shards)
+            .parallel()
+            .mapToDouble(each -> reconstruct(session, remembered, each))
+            .toArray();
+    return Arrays.stream(losses).sum();
+  }
+
+  private double reconstruct(Session session, List<Architecture> all, int number) {
+    List<Architecture> own =
+        all.subList(number * all.size() / shards, (number + 1) * all.size() / shards);
+    try (Feeds run = new Feeds(session).scalar(shard, number)) {
+      // A shard without architectures must still overwrite its last gradient.
+      forcing.batch().feed(run, own, scope.rowsFor(Math.max(1, own.size())), all.size());
+      try (Result result = computation.run(run)) {
+        return Feeds.scalar(result, 0);
       }
     }
   }

@@ -1,6 +1,7 @@
 package org.actornas.strategies.policy;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -9,6 +10,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.tensorflow.Computation;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -18,6 +20,7 @@ import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.core.ReduceSum;
+import org.tensorflow.op.core.Squeeze;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -25,39 +28,38 @@ import org.tensorflow.types.TInt32;
  * Samples architectures from the policy. Each architecture has a counter that determines its random
  * numbers.
  *
- * <p>Each run of the graph computes a block of B = {@value #BLOCK} rows. Architecture i is always
- * in row {@code i mod B}. The rounding of a matrix product may depend on the number of rows and on
- * the position of a row. Both are fixed here, so architecture i is bit-identical regardless of how
- * many architectures are requested.
+ * <p>A run of the graph computes B rows, one for each architecture. The last bits of its
+ * probabilities may depend on how many architectures are requested.
  *
  * <p>The {@linkplain org.actornas.strategies.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class SamplingGraph {
-  static final int BLOCK = 32;
+  private final PolicyScope scope;
 
   private final DecisionLayout layout;
   private final int hidden;
   private final CounterRandom random;
 
   private final Placeholder<TFloat32> uniforms; // [D, B, 1]
-  private final Operand<TInt32> decisions; // [D, B]
-  private final Operand<TFloat32> logProbabilities; // [D, B]
-  private final Operand<TFloat32> entropies; // [D, B]
-  private final Operand<TFloat32> argmaxProbabilities; // [D, B]
-  private final Operand<TFloat32> finalHidden; // [B, H]
+
+  /** Gives the four {@link DecisionColumns}, and the decisions, [D, B]. */
+  private final Computation computation;
 
   SamplingGraph(
-      Ops tf,
+      PolicyScope scope,
       DecisionLayout layout,
       PolicySettings settings,
       PolicyVariables policy,
       CounterRandom random) {
+    Ops tf = scope.tf();
+    this.scope = scope;
     this.layout = layout;
     this.hidden = settings.hidden();
     this.random = random;
     int steps = layout.decisions();
-    this.uniforms = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(steps, BLOCK, 1)));
+    this.uniforms =
+        tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(steps, Shape.UNKNOWN_SIZE, 1)));
     List<Output<TFloat32>> uniform = tf.unstack(uniforms, (long) steps).output();
     List<OutputLayers.Layer> layers =
         new OutputLayers(tf, layout, settings, policy.output(), policy.outputBias()).each();
@@ -67,7 +69,10 @@ final class SamplingGraph {
     Conditions conditions = new Conditions(tf, layout);
     List<Operand<TInt32>> picks = new ArrayList<>();
     List<Operand<TFloat32>> logits = new ArrayList<>();
-    Operand<TInt32> rows = tf.constant(new int[BLOCK]); // the start input
+    Operand<TInt32> rows = // the start input
+        tf.zerosLike(
+            tf.dtypes.cast(
+                tf.squeeze(uniform.getFirst(), Squeeze.axis(List.of(1L))), TInt32.class));
     Lstm.State state = null;
     for (int step = 0; step < steps; step++) {
       Operand<TFloat32> projected = tf.gather(projections, rows, tf.constant(0));
@@ -79,13 +84,18 @@ final class SamplingGraph {
       logits.add(z);
     }
 
-    this.decisions = tf.stack(picks);
+    Operand<TInt32> decisions = tf.stack(picks);
     Distributions distributions = Distributions.of(tf, tf.stack(logits));
-    this.logProbabilities =
-        distributions.logProbabilitiesOf(Distributions.oneHot(tf, decisions, layout.width()));
-    this.entropies = distributions.entropies();
-    this.argmaxProbabilities = distributions.maxima();
-    this.finalHidden = Objects.requireNonNull(state).hidden();
+    this.computation =
+        scope.computation(
+            List.of(
+                distributions.logProbabilitiesOf(
+                    Distributions.oneHot(tf, decisions, layout.width())),
+                distributions.entropies(),
+                distributions.maxima(),
+                Objects.requireNonNull(state).hidden(),
+                decisions),
+            List.of());
   }
 
   /**
@@ -100,7 +110,7 @@ final class SamplingGraph {
       Ops tf, Operand<TFloat32> z, Operand<TFloat32> u, int choices) {
     Operand<TFloat32> cumulative = tf.math.cumsum(tf.nn.softmax(z), tf.constant(1));
     Operand<TFloat32> inner =
-        tf.slice(cumulative, tf.constant(new int[2]), tf.constant(new int[] {BLOCK, choices - 1}));
+        tf.slice(cumulative, tf.constant(new int[2]), tf.constant(new int[] {-1, choices - 1}));
     return tf.reduceSum(
         tf.dtypes.cast(tf.math.lessEqual(inner, u), TInt32.class),
         tf.constant(1),
@@ -111,44 +121,40 @@ final class SamplingGraph {
   List<SampledArchitecture> sample(Session session, long firstCounter, int count) {
     List<SampledArchitecture> sampled = new ArrayList<>(count);
     while (sampled.size() < count) {
-      long counter = firstCounter + sampled.size();
-      int row = Math.floorMod(counter, BLOCK);
-      int rows = Math.min(BLOCK - row, count - sampled.size());
-      addBlock(session, counter, row, rows, sampled);
+      int rows = Math.min(PolicyScope.COMPILED_ROWS, count - sampled.size());
+      addBlock(session, firstCounter + sampled.size(), rows, sampled);
     }
     return List.copyOf(sampled);
   }
 
   private void addBlock(
-      Session session, long counter, int row, int rows, List<SampledArchitecture> sampled) {
+      Session session, long counter, int count, List<SampledArchitecture> sampled) {
+    int rows = scope.rowsFor(count);
     try (Feeds run = new Feeds(session)) {
-      run.array(uniforms, uniforms.shape(), uniforms(counter, row, rows));
-      run.fetch(logProbabilities).fetch(entropies).fetch(argmaxProbabilities).fetch(finalHidden);
-      try (Result result = run.fetch(decisions).run()) {
+      run.array(uniforms, Shape.of(layout.decisions(), rows, 1), uniforms(counter, count, rows));
+      try (Result result = computation.run(run)) {
         DecisionColumns columns = DecisionColumns.read(layout.decisions(), hidden, result);
         int[] picked = Feeds.ints(result, 4);
-        for (int i = row; i < row + rows; i++) {
-          sampled.add(columns.of(i, architecture(picked, i)));
+        for (int row = 0; row < count; row++) {
+          sampled.add(columns.of(row, architecture(picked, row, rows)));
         }
       }
     }
   }
 
-  private Architecture architecture(int[] picked, int row) {
+  private Architecture architecture(int[] picked, int row, int rows) {
     int[] drawn = new int[layout.decisions()];
-    for (int step = 0; step < drawn.length; step++) {
-      drawn[step] = picked[step * BLOCK + row];
-    }
+    Arrays.setAll(drawn, step -> picked[step * rows + row]);
     return Architecture.of(drawn);
   }
 
-  /** Returns the random numbers of a block, [D, B, 1]. Unused rows are 0. */
-  private float[] uniforms(long counter, int row, int rows) {
-    float[] values = new float[layout.decisions() * BLOCK];
-    for (int i = 0; i < rows; i++) {
-      RandomGenerator draws = random.at(Purpose.ARCHITECTURE, counter + i);
+  /** Returns the random numbers of some architectures, [D, B, 1]. Unused rows are 0. */
+  private float[] uniforms(long counter, int count, int rows) {
+    float[] values = new float[layout.decisions() * rows];
+    for (int row = 0; row < count; row++) {
+      RandomGenerator draws = random.at(Purpose.ARCHITECTURE, counter + row);
       for (int step = 0; step < layout.decisions(); step++) {
-        values[step * BLOCK + row + i] = draws.nextFloat();
+        values[step * rows + row] = draws.nextFloat();
       }
     }
     return values;

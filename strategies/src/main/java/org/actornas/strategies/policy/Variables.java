@@ -36,6 +36,8 @@ final class Variables {
   private final List<OwnGradient> ownGradients = new ArrayList<>();
   private final Map<String, Variable> variables = new LinkedHashMap<>();
 
+  private final List<Variable> temporary = new ArrayList<>();
+
   Variables(Ops tf) {
     this.tf = tf;
   }
@@ -47,6 +49,12 @@ final class Variables {
       throw new IllegalArgumentException("there is a variable '" + name + "' already");
     }
     return variable;
+  }
+
+  /** Adds a variable that is no part of the state. {@link #write} sets it to zero. */
+  Variable addTemporary(String name, Shape shape) {
+    temporary.add(Variable.create(tf, name, shape));
+    return temporary.getLast();
   }
 
   /**
@@ -145,6 +153,13 @@ final class Variables {
     try (Feeds run = new Feeds(session)) {
       for (Variable variable : variables.values()) {
         run.array(variable.input(), variable.shape(), valueOf(variable, values));
+        run.target(variable.assignment());
+      }
+      for (Variable variable : temporary) {
+        run.array(
+            variable.input(),
+            variable.shape(),
+            new float[Math.toIntExact(variable.shape().size())]);
         run.target(variable.assignment());
       }
       run.run().close();

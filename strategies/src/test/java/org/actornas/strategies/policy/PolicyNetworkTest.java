@@ -138,14 +138,25 @@ class PolicyNetworkTest {
       List<SampledArchitecture> together = network.sample(7, 100);
 
       for (int i = 0; i < 100; i += 9) {
-        assertSame(network.sample(7 + i, 1).get(0), together.get(i));
+        assertClose(network.sample(7 + i, 1).get(0), together.get(i));
       }
       List<SampledArchitecture> some = network.sample(27, 33);
       for (int i = 0; i < some.size(); i++) {
-        assertSame(some.get(i), together.get(20 + i));
+        assertClose(some.get(i), together.get(20 + i));
+        assertSame(some.get(i), network.sample(27, 33).get(i));
       }
       assertThat(architectures(together)).doesNotHaveDuplicates();
     }
+  }
+
+  /** The rounding of a product depends on its number of rows. */
+  private static void assertClose(SampledArchitecture one, SampledArchitecture other) {
+    assertThat(one.architecture()).isEqualTo(other.architecture());
+    assertThat(one.logProbabilities()).containsExactly(other.logProbabilities(), within(1e-5f));
+    assertThat(one.entropies()).containsExactly(other.entropies(), within(1e-5f));
+    assertThat(one.argmaxProbabilities())
+        .containsExactly(other.argmaxProbabilities(), within(1e-5f));
+    assertThat(one.finalHidden()).containsExactly(other.finalHidden(), within(1e-5f));
   }
 
   private static void assertSame(SampledArchitecture one, SampledArchitecture other) {

@@ -3,6 +3,7 @@ package org.actornas.text.corpus;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 
 /**
  * A minibatch of B text streams with T time steps each. The layout is time-major: element {@code t
@@ -15,10 +16,20 @@ import java.util.BitSet;
  * @param history the text before the minibatch, from which a model may copy
  * @param withoutWindow the streams that may copy only their last few tokens, as a model does when
  *     it writes
+ * @param isCutShort whether the text has ended before the usual number of steps
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record Minibatch(
-    int steps, int batch, int[] inputs, int[] targets, History history, BitSet withoutWindow) {
+    int steps,
+    int batch,
+    int[] inputs,
+    int[] targets,
+    History history,
+    BitSet withoutWindow,
+    boolean isCutShort) {
+  /** A place in a text that never changes. */
+  public record Place(int[] text, int index) {}
+
   /** The text that a model may read besides the inputs. */
   @FunctionalInterface
   public interface History {
@@ -30,6 +41,13 @@ public record Minibatch(
     /** Returns the same text as far as a model may copy it, with -1 for each other token. */
     default IntBuffer window(int stream) {
       return of(stream);
+    }
+
+    /**
+     * Returns the place of a stream's first input, if its window and its inputs are of one text.
+     */
+    default Optional<Place> inText(int stream) {
+      return Optional.empty();
     }
 
     /** Returns the index of the training text, in which a model may look up its contexts. */
@@ -44,7 +62,7 @@ public record Minibatch(
   }
 
   public Minibatch(int steps, int batch, int[] inputs, int[] targets, History history) {
-    this(steps, batch, inputs, targets, history, new BitSet());
+    this(steps, batch, inputs, targets, history, new BitSet(), false);
   }
 
   /** A minibatch at the beginning of a text. */
@@ -80,6 +98,6 @@ public record Minibatch(
       double count = (double) turn + stream;
       hidden.set(stream, Math.floor((count + 1) * share) > Math.floor(count * share));
     }
-    return new Minibatch(steps, batch, inputs, targets, history, hidden);
+    return new Minibatch(steps, batch, inputs, targets, history, hidden, isCutShort);
   }
 }

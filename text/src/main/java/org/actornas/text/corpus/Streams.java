@@ -3,7 +3,9 @@ package org.actornas.text.corpus;
 import java.nio.IntBuffer;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +146,8 @@ public final class Streams {
         targets[step * batch + stream] = tokens[from + step + 1];
       }
     }
-    return new Minibatch(taken, batch, inputs, targets, new Before(this, position));
+    return new Minibatch(
+        taken, batch, inputs, targets, new Before(this, position), new BitSet(), taken < steps);
   }
 
   private record Before(Streams text, int position) implements Minibatch.History {
@@ -152,6 +155,11 @@ public final class Streams {
     public IntBuffer of(int stream) {
       int length = text.history.applyAsInt(stream, position);
       return IntBuffer.wrap(text.tokens, start(stream) - length, length).slice();
+    }
+
+    @Override
+    public Optional<Minibatch.Place> inText(int stream) {
+      return Optional.of(new Minibatch.Place(text.tokens, start(stream)));
     }
 
     @Override

@@ -114,6 +114,9 @@ public interface Engine extends AutoCloseable {
     throw new UnsupportedOperationException("the store has the initial values of this engine");
   }
 
+  /** Compiles the steps that most leases take. The model's weights are undefined afterwards. */
+  default void warmUp() {}
+
   /** Replaces the values of these blocks in the model. */
   void install(List<BlockValue> blocks);
 

@@ -1,9 +1,11 @@
 package org.actornas.worker.engine;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
@@ -15,6 +17,25 @@ import org.actornas.protocol.weights.OpenSupernet;
 public final class Replica {
 
   private final Map<BlockName, BlockValue> held = new LinkedHashMap<>();
+
+  /** The blocks that the store has confirmed at its version {@link #confirmedAt}. */
+  private final Set<BlockName> confirmed = new HashSet<>();
+
+  private long confirmedAt;
+
+  /** Notes that some blocks equal the store's, which has this version. */
+  public void confirm(List<BlockName> blocks, long storeVersion) {
+    if (storeVersion != confirmedAt) {
+      confirmed.clear();
+      confirmedAt = storeVersion;
+    }
+    blocks.stream().filter(held::containsKey).forEach(confirmed::add);
+  }
+
+  /** Whether a pull of some blocks would be empty, if the store has this version. */
+  public boolean isCurrent(List<BlockName> blocks, long storeVersion) {
+    return storeVersion == confirmedAt && !blocks.isEmpty() && confirmed.containsAll(blocks);
+  }
 
   /**
    * Returns the local version of each block, to send with a pull. The store then sends only the
@@ -65,6 +86,7 @@ public final class Replica {
    * @param versions the new version of each block that equals the store's
    */
   public void advance(Engine.Training training, Map<BlockName, Long> versions) {
+    confirmed.clear();
     training.deltas().forEach(delta -> held.remove(delta.name()));
     for (BlockValue block : training.advanced()) {
       Long version = versions.get(block.name());
@@ -78,5 +100,6 @@ public final class Replica {
 
   public void forget() {
     held.clear();
+    confirmed.clear();
   }
 }

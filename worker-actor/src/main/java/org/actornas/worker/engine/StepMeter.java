@@ -43,6 +43,11 @@ public final class StepMeter {
     return Duration.ofNanos(lap());
   }
 
+  /** Stops the clock until the next {@link #begin}. */
+  public void pause() {
+    nanos += lap();
+  }
+
   /** Makes a call that waits for the team. */
   public <T> T waiting(Supplier<T> call) {
     nanos += lap();

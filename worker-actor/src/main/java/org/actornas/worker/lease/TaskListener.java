@@ -16,6 +16,7 @@ public final class TaskListener implements Engine.Listener {
   private final LeasedTask task;
   private final Mailbox mailbox;
   private final StepMeter meter;
+  private boolean isStepping;
   private Optional<Duration> stepping = Optional.empty();
 
   /** Passes events from the engine's thread to the core's. */
@@ -50,12 +51,24 @@ public final class TaskListener implements Engine.Listener {
 
   @Override
   public void stepsBegin() {
+    isStepping = true;
     meter.begin();
   }
 
   @Override
   public void stepsEnd() {
     stepping = Optional.of(meter.end());
+  }
+
+  /** Leaves the time until {@link #stepsResume} out of the time of any steps that have begun. */
+  public void stepsPause() {
+    if (isStepping) {
+      meter.pause();
+    }
+  }
+
+  public void stepsResume() {
+    meter.begin();
   }
 
   /** The part of a call's time in which the engine has only moved weights, as far as it says so. */

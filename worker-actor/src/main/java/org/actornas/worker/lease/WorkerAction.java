@@ -114,4 +114,7 @@ public sealed interface WorkerAction {
    * @param rejection why the worker does not fit the search, if that is the cause
    */
   record End(Optional<String> rejection) implements WorkerAction {}
+
+  /** Lets the engine compile its steps. {@link WorkerCore#onWarmedUp} follows in any case. */
+  record WarmUp() implements WorkerAction {}
 }

@@ -99,11 +99,12 @@ public final class WorkerCore {
   private boolean isResting;
 
   private boolean isDraining;
+  private boolean isCompiling;
   private @Nullable LeasedTask renewedFor;
   private long progressAtRenewal;
 
   /**
-   * Creates the core and queues its first work request.
+   * Creates the core and queues its first action.
    *
    * @param blocksOf returns the shared weight blocks that a lease needs
    * @param progress a number that grows while the engine computes
@@ -120,7 +121,18 @@ public final class WorkerCore {
     this.progress = progress;
     this.log = log;
     this.store = new StoreRequests(settings.answerTimeout(), actions::add, this::onNoAnswer);
-    request();
+    if (settings.warmsUp()) {
+      actions.add(new WorkerAction.WarmUp());
+    } else {
+      request();
+    }
+  }
+
+  /** Requests the first lease. If the engine has failed, that lease will report it. */
+  public void onWarmedUp() {
+    if (!isDraining) {
+      request();
+    }
   }
 
   /** Returns and clears the pending actions. */
@@ -305,7 +317,10 @@ public final class WorkerCore {
     }
     long now = progress.getAsLong();
     Stage stage = tasks.get(0).stage;
-    if (now != progressAtRenewal || stage == Stage.SEEDING || stage == Stage.MEETING) {
+    if (now != progressAtRenewal
+        || isCompiling
+        || stage == Stage.SEEDING
+        || stage == Stage.MEETING) {
       progressAtRenewal = now;
       tasks.forEach(task -> actions.add(new WorkerAction.Renew(task.lease.id())));
     }
@@ -358,6 +373,11 @@ public final class WorkerCore {
   private void pull(LeasedTask task) {
     task.stage = Stage.PULLING;
     task.minStoreVersion = task.lease.weightsVersion();
+    if (task.lease.work() instanceof Work.Evaluate
+        && replica.isCurrent(task.blocks, task.minStoreVersion)) {
+      compute(task, new Pulled(0, List.of(), task.minStoreVersion, Optional.empty(), List.of()));
+      return;
+    }
     actions.add(new WorkerAction.Pull(store.open(task), replica.known(task.blocks), task.cursor()));
   }
 
@@ -413,11 +433,24 @@ public final class WorkerCore {
     }
     task.stage = Stage.COMPUTING;
     replica.install(pulled.changed());
+    if (pulled.storeVersion() == task.minStoreVersion) {
+      replica.confirm(task.blocks, task.minStoreVersion);
+    }
     actions.add(new WorkerAction.Compute(task, pulled, replica.values(task.blocks)));
     goOn();
   }
 
   // ---- the engine
+
+  /** Notes whether the engine waits for the compiler, which shows no progress. */
+  public void onCompiling(boolean waits) {
+    isCompiling = waits;
+    progressAtRenewal = -1;
+  }
+
+  public boolean isCompiling() {
+    return isCompiling;
+  }
 
   /** Called when the engine has begun the last part of a task. */
   public void onNearlyDone(LeasedTask task) {

@@ -10,8 +10,14 @@ import java.time.Duration;
  * @param retryDelay the time between a failure and the next request for work. It doubles with each
  *     consecutive failure
  * @param maxRetryDelay the upper limit of the retry delay
+ * @param warmsUp whether the engine compiles its steps before the first request for work
  */
-public record WorkerSettings(Duration answerTimeout, Duration retryDelay, Duration maxRetryDelay) {
+public record WorkerSettings(
+    Duration answerTimeout, Duration retryDelay, Duration maxRetryDelay, boolean warmsUp) {
+  public WorkerSettings(Duration answerTimeout, Duration retryDelay, Duration maxRetryDelay) {
+    this(answerTimeout, retryDelay, maxRetryDelay, false);
+  }
+
   Duration delayAfter(int failuresInARow) {
     Duration delay = retryDelay;
     for (int more = 1; more < failuresInARow && delay.compareTo(maxRetryDelay) < 0; more++) {

@@ -423,6 +423,71 @@ class WorkerCoreTest {
     assertThat(due("renewal")).containsExactly(both);
   }
 
+  @Test
+  void a_lease_is_renewed_for_as_long_as_the_compiler_works() {
+    begin(training(1, CHAIN));
+    Renew renewal = new Renew(training(1, CHAIN).id());
+
+    core.onCompiling(true);
+    for (int i = 0; i < 5; i++) {
+      assertThat(due("renewal")).containsExactly(renewal);
+    }
+    core.onCompiling(false);
+
+    assertThat(due("renewal")).containsExactly(renewal);
+    assertThat(due("renewal")).isEmpty();
+  }
+
+  @Test
+  void a_worker_that_compiles_requests_its_first_lease_afterwards() {
+    WorkerCore cold =
+        new WorkerCore(
+            "worker-2",
+            new WorkerSettings(TIMEOUT, TIMEOUT, TIMEOUT, true),
+            _ -> List.of(),
+            progress::get,
+            () -> NOPLogger.NOP_LOGGER);
+    assertThat(cold.actions()).containsExactly(new WorkerAction.WarmUp());
+
+    cold.onWarmedUp();
+
+    assertThat(cold.actions()).contains(new Request(Optional.empty()));
+  }
+
+  @Test
+  void an_evaluation_pulls_only_if_it_lacks_a_block_or_the_store_may_have_changed() {
+    core.onEvaluated(begin(evaluationAt(1, CHAIN, 9)).task(), EVALUATED);
+    actions();
+
+    Compute again = (Compute) grant(evaluationAt(2, CHAIN, 9)).getFirst();
+    assertThat(again.pulled().storeVersion()).isEqualTo(9);
+    core.onEvaluated(again.task(), EVALUATED);
+    actions();
+
+    Pull ofEdge = (Pull) grant(evaluationAt(3, STAR, 9)).getFirst();
+    core.onAnswer(new Pulled(ofEdge.request(), blocks(EdgeBlocks.touchedBy(List.of(STAR)), 5), 9));
+    core.onEvaluated(only(Compute.class).task(), EVALUATED);
+    actions();
+    assertThat(grant(evaluationAt(4, CHAIN, 10))).singleElement().isInstanceOf(Pull.class);
+  }
+
+  @Test
+  void a_pull_in_the_middle_of_a_round_does_not_spare_the_next_one() {
+    core.onEvaluated(begin(evaluationAt(1, CHAIN, 7)).task(), EVALUATED);
+    actions();
+
+    assertThat(grant(evaluationAt(2, CHAIN, 9))).singleElement().isInstanceOf(Pull.class);
+  }
+
+  private static Lease evaluationAt(long task, Architecture cell, long weightsVersion) {
+    return new Lease(
+        new LeaseId(task, 1, 1),
+        TIMEOUT,
+        new Work.Evaluate(List.of(cell), task),
+        0,
+        weightsVersion);
+  }
+
   // ---- failures
 
   @Test

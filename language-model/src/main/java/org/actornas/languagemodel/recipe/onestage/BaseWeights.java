@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.languagemodel.export.BaseModel;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.LeaseState;
 import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingStep;
 import org.actornas.languagemodel.model.SharedNetwork;
 import org.actornas.languagemodel.recipe.WorkerWeights;
 import org.actornas.languagemodel.training.Trainer;
@@ -122,8 +122,12 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   }
 
   @Override
-  public TrainingStep train(
-      RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter) {
+  public LeaseState state() {
+    throw new UnsupportedOperationException(FIXED);
+  }
+
+  @Override
+  public void enqueue(RecurrentCell cell, Minibatch minibatch, float learningRate, long counter) {
     throw new UnsupportedOperationException(FIXED);
   }
 

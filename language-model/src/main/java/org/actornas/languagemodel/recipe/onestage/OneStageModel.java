@@ -1,34 +1,31 @@
 package org.actornas.languagemodel.recipe.onestage;
 
 import java.nio.FloatBuffer;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.actornas.languagemodel.cell.ArchitectureInput;
-import org.actornas.languagemodel.cell.GraphScope;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.form.PartKind;
+import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.form.RecurrentCell;
-import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingStep;
-import org.actornas.languagemodel.model.SharedGraphs;
-import org.actornas.languagemodel.model.SharedNetwork;
-import org.actornas.languagemodel.ops.CellBlocks;
+import org.actornas.languagemodel.graph.DeviceModel;
+import org.actornas.languagemodel.graph.StepInput;
+import org.actornas.languagemodel.model.BlockVariables;
+import org.actornas.languagemodel.model.DeviceDeltas;
+import org.actornas.languagemodel.model.DeviceNetwork;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.languagemodel.training.model.NamedVariables;
 import org.actornas.languagemodel.training.model.TrainedVariables;
 import org.actornas.languagemodel.training.model.WeightSet;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.BlockValue;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
-import org.tensorflow.Graph;
-import org.tensorflow.Session;
 
 /**
  * A worker's copy of a {@link OneStageSupernet}. AdamW's first moments begin at zero in each lease,
@@ -36,133 +33,114 @@ import org.tensorflow.Session;
  * get no bias correction of their own, because each lease would then begin with long, noisy steps
  * that do lasting harm.
  */
-public final class OneStageModel implements SharedNetwork {
+public final class OneStageModel extends DeviceNetwork {
   private final OneStageSupernet net;
-  private final CellShape shape;
-  private final Graph graph = new Graph();
-  private final Session session;
   private final NamedVariables weights;
   private final TrainedVariables trained;
+  private final Optional<FactoredMoments> secondMoments; // none for SGD
   private final ArchitectureInput layer;
-  private final SharedGraphs withLayer;
-  private final SharedGraphs withoutLayer;
-
+  private final Graphs withLayer;
+  private final Graphs withoutLayer;
   private long stepsOfCursor;
 
-  public OneStageModel(OneStageSupernet net, SessionSettings sessionSettings) {
+  public OneStageModel(OneStageSupernet net, SessionSettings session) {
+    super(net.model(), session, net.random());
     this.net = net;
-    this.shape = net.shape();
+    CellShape shape = net.shape();
     WeightsShape sizes = shape.sizes();
+    DeviceModel model = model();
     try {
-      GraphScope scope = GraphScope.of(graph, sessionSettings);
-      layer = new ArchitectureInput(scope.named("architecture").tf(), shape.cell().nodes());
-      weights = new NamedVariables(scope.named("weights").tf(), shape, layer, "weights");
-      trained =
-          new TrainedVariables(scope.named("method").tf(), shape, layer, weights, net.method());
-      withLayer =
-          SharedGraphs.build(
-              scope.named("layer"), net.model(), sizes, layer, tf -> trained, net.random());
-      withoutLayer =
-          SharedGraphs.build(
-              scope,
-              net.model(),
-              sizes.with(sizes.parts().with(PartKind.LAYER, 0)),
-              layer,
-              tf -> trained,
-              net.random());
-      session = sessionSettings.open(graph);
+      layer = new ArchitectureInput(model.scope().named("architecture").tf(), shape.cell().nodes());
+      weights = new NamedVariables(model, shape, "weights");
+      trained = new TrainedVariables(model, shape, weights, net.method());
+      secondMoments =
+          trained.moments().stream()
+              .skip(1)
+              .findFirst()
+              .map(second -> new FactoredMoments(model, shape, second));
+      withLayer = new Graphs(model, model.equations("layer", sizes, layer, _ -> trained));
+      WeightsShape plain = sizes.with(sizes.parts().with(PartKind.LAYER, 0));
+      withoutLayer = new Graphs(model, model.equations("lstm", plain, layer, _ -> trained));
     } catch (RuntimeException | Error e) {
-      graph.close();
+      close();
       throw e;
     }
   }
 
-  /**
-   * Takes all blocks or none, because each task {@linkplain OneStageSupernet#touchedBy changes
-   * all}.
-   */
   @Override
-  public void write(List<BlockValue> blocks) {
-    if (!blocks.isEmpty()) {
-      Map<BlockName, float[]> given =
-          blocks.stream().collect(Collectors.toMap(BlockValue::name, BlockValue::values));
-      weights.write(
-          session,
-          shape.collect(
-              one -> Objects.requireNonNull(given.get(CellBlocks.ofPart(one.name())), one.name())));
-    }
+  protected BlockVariables weights() {
+    return weights.blocks();
   }
 
   @Override
+  protected Graphs graphsOf(RecurrentCell cell) {
+    return cell.parts().hasCell() ? withLayer : withoutLayer;
+  }
+
+  @Override
+  protected List<RecurrentCell> oneOfEachGraph() {
+    RecurrentCell plain = RecurrentCell.lstm(Parts.NONE);
+    return List.of(plain, plain.withLayer(Architecture.of(0)));
+  }
+
+  @Override
+  protected void feed(Feeds run, RecurrentCell cell) {
+    layer.feed(run, cell.resized(layer.nodes()), cell.nodes());
+  }
+
+  /**
+   * Reads all blocks at once, because each task {@linkplain OneStageSupernet#touchedBy changes
+   * all}.
+   */
+  @Override
   public Function<BlockName, float[]> reader() {
-    Map<BlockName, float[]> blocks = new HashMap<>();
-    weights
-        .read(session)
-        .arrays()
-        .forEach((name, array) -> blocks.put(CellBlocks.ofPart(name), array.values()));
+    Map<BlockName, float[]> blocks = weights.blocks().readAll();
     return block -> Objects.requireNonNull(blocks.get(block));
+  }
+
+  /** A second copy of the weights would limit the size of the model, and save only one upload. */
+  @Override
+  public Optional<DeviceDeltas> deviceDeltas() {
+    return Optional.empty();
   }
 
   /** Returns the weights with which one architecture goes on. */
   public WeightSet weightsOf(CellShape model) {
-    WeightSet all = weights.read(session);
+    WeightSet all = weights.read();
     return model.collect(one -> all.get(one.name()).values());
   }
 
   @Override
-  public float[] resume(float[] carry) {
-    FloatBuffer values = FloatBuffer.wrap(carry.length == 0 ? new float[net.carrySize()] : carry);
-    float[] state = new float[net.stateSize()];
-    stepsOfCursor = (long) values.get(state).get();
-    trained.write(session, List.of(shape.zeros(), FactoredMoments.read(shape, values)));
-    return state;
+  public void resume(float[] carry) {
+    float[] values = carry.length == 0 ? new float[net.carrySize()] : carry;
+    int size = net.stateSize();
+    super.resume(Arrays.copyOf(values, size));
+    stepsOfCursor = (long) values[size];
+    trained.moments().stream().findFirst().ifPresent(first -> first.blocks().clear());
+    secondMoments.ifPresent(
+        second -> second.write(Arrays.copyOfRange(values, size + 1, values.length)));
   }
 
   @Override
-  public float[] suspend(float[] state) {
+  public float[] suspend() {
     FloatBuffer values =
-        FloatBuffer.allocate(net.carrySize()).put(state).put((float) stepsOfCursor);
-    trained.read(session).stream()
-        .skip(1)
-        .forEach(second -> FactoredMoments.write(shape, second, values));
+        FloatBuffer.allocate(net.carrySize()).put(super.suspend()).put((float) stepsOfCursor);
+    secondMoments.ifPresent(second -> values.put(second.read()));
     return values.array();
-  }
-
-  @Override
-  public void announce(RecurrentCell cell, Supplier<Minibatch> minibatch) {
-    graphsOf(cell).training().announce(minibatch, cell.parts());
   }
 
   /** Trains at the learning rate of the method, times a factor. */
   @Override
-  public TrainingStep train(
-      RecurrentCell cell, Minibatch minibatch, float[] carry, float factor, long counter) {
-    try (Feeds run = fed(cell)) {
-      trained.feed(run, stepsOfCursor++);
-      float rate = factor * net.rate() * (float) net.method().warming(counter);
-      return graphsOf(cell).train(run, minibatch, carry, cell.parts(), rate, counter);
-    }
-  }
-
-  @Override
-  public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
-    try (Feeds run = fed(cell)) {
-      return graphsOf(cell).evaluate(run, minibatch, carry, cell.parts());
-    }
-  }
-
-  private SharedGraphs graphsOf(RecurrentCell cell) {
-    return cell.parts().hasCell() ? withLayer : withoutLayer;
-  }
-
-  private Feeds fed(RecurrentCell cell) {
-    return layer.feed(new Feeds(session), cell.resized(layer.nodes()), cell.nodes());
-  }
-
-  @Override
-  public void close() {
-
-    session.close();
-    graph.close();
+  public void enqueue(RecurrentCell cell, Minibatch minibatch, float factor, long counter) {
+    float rate = factor * net.rate() * (float) net.method().warming(counter);
+    graphsOf(cell)
+        .training()
+        .enqueue(
+            new StepInput(minibatch, cell.parts(), rate, counter),
+            run -> {
+              feed(run, cell);
+              trained.feed(run, stepsOfCursor);
+            });
+    stepsOfCursor++;
   }
 }

@@ -25,6 +25,9 @@ final class TrainableModel implements Trainable, AutoCloseable {
   /** A retraining lets the worker request its next task after this share of its last epoch. */
   private static final double NEARLY_DONE = 0.95;
 
+  /** The most minibatches that do not repay the time to compile a program for one cell. */
+  private static final int BRIEF = 5000;
+
   private final LeaseRunner runner;
   private final Work.TrainModel work;
   private final TrainingSettings settings;
@@ -56,7 +59,8 @@ final class TrainableModel implements Trainable, AutoCloseable {
             runner.corpus(),
             runner.seat().session(),
             runner.nanoTime(),
-            runner.kept().open());
+            runner.kept().open(),
+            runner.recipe().searches() && (work.isRetraining() || work.total() <= BRIEF));
     this.kept = runner.kept().take(trainer);
   }
 

@@ -1,51 +1,56 @@
 package org.actornas.languagemodel.training.model;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.actornas.languagemodel.cell.ArchitectureInput;
 import org.actornas.languagemodel.cell.FixedArchitecture;
-import org.actornas.languagemodel.cell.GraphScope;
+import org.actornas.languagemodel.cell.Wiring;
 import org.actornas.languagemodel.dropout.Regularization;
-import org.actornas.languagemodel.graph.EvaluationGraph;
+import org.actornas.languagemodel.graph.DeviceModel;
+import org.actornas.languagemodel.graph.LeaseState;
 import org.actornas.languagemodel.graph.MinibatchScore;
-import org.actornas.languagemodel.graph.TrainingGraph;
+import org.actornas.languagemodel.graph.StepInput;
 import org.actornas.languagemodel.graph.TrainingStep;
+import org.actornas.languagemodel.ops.CellWeights;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.tensorflow.Computation;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.tensorflow.Variable;
 import org.actornas.text.corpus.Minibatch;
-import org.tensorflow.Graph;
 import org.tensorflow.Operand;
-import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 
 /**
  * The language model of one fixed cell: its weights, their running average, and a graph that trains
  * and scores them.
  *
- * <p>Close the model to free its native memory. Call {@link #initialize} or {@link #write} before
- * use. Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the
- * same weights, calls and thread count.
+ * <p>Call {@link #initialize} or {@link #write} before use. The rules of a {@link DeviceModel}
+ * apply.
  */
 public final class CellModel implements AutoCloseable {
   private final CellShape shape;
-  private final Graph graph = new Graph();
-  private final Session session;
+  private final DeviceModel model;
+  private final Optional<ArchitectureInput> fedCell;
   private final NamedVariables weights;
   private final NamedVariables averages;
   private final TrainingMethod method;
   private final TrainedVariables trained;
-  private final TrainingGraph training;
-  private final EvaluationGraph scoring;
-  private final EvaluationGraph scoringOfAverages;
+  private final DeviceModel.Training training;
+  private final DeviceModel.Scoring scoring;
+  private final DeviceModel.Scoring scoringOfAverages;
+  private final Operand<TInt32> scoredSet; // 1 if a compiled graph scores the averages
   private final Operand<TFloat32> averageShare; // 1 / k when averaging over k steps
-  private final List<Op> averaging = new ArrayList<>();
+  private final Computation averaging;
 
   public enum Weights {
     /** The weights that training changes. */
@@ -77,44 +82,67 @@ public final class CellModel implements AutoCloseable {
       TrainingMethod method,
       SessionSettings sessionSettings,
       CounterRandom random) {
+    this(shape, batch, regularization, method, sessionSettings, random, false);
+  }
+
+  /**
+   * @param isBrief whether the training would not repay a compiled program of its own. All cells of
+   *     one size then share programs that take the cell as an input, and whose steps are slower
+   */
+  public CellModel(
+      CellShape shape,
+      int batch,
+      Regularization regularization,
+      TrainingMethod method,
+      SessionSettings sessionSettings,
+      CounterRandom random,
+      boolean isBrief) {
     this.shape = shape;
     this.method = method;
+    this.model =
+        new DeviceModel(sessionSettings, batch, shape.sizes().state(), regularization, random);
     try {
-      GraphScope scope = GraphScope.of(graph, sessionSettings);
-      FixedArchitecture wiring = new FixedArchitecture(shape.cell());
-      weights = new NamedVariables(scope.named("weights").tf(), shape, wiring, "weights");
-      averages = new NamedVariables(scope.named("averages").tf(), shape, wiring, "averages");
-      trained = new TrainedVariables(scope.named("method").tf(), shape, wiring, weights, method);
-      training =
-          new TrainingGraph(
-              scope.named("training"),
-              shape.sizes(),
-              batch,
-              regularization,
-              trained,
-              wiring,
-              random);
-      float maxHiddenNorm = regularization.maxHiddenNorm();
-      scoring =
-          new EvaluationGraph(
-              scope.named("scoring"), shape.sizes(), maxHiddenNorm, weights.weights(), wiring);
-      scoringOfAverages =
-          new EvaluationGraph(
-              scope.named("averages-scoring"),
-              shape.sizes(),
-              maxHiddenNorm,
-              averages.weights(),
-              wiring);
+      GraphScope scope = model.scope();
       Ops tf = scope.named("averaging").tf();
+      fedCell =
+          isBrief && scope.isCompiled() && !shape.sizes().isLstm()
+              ? Optional.of(
+                  new ArchitectureInput(scope.named("architecture").tf(), shape.cell().nodes()))
+              : Optional.empty();
+      Wiring wiring = fedCell.isPresent() ? fedCell.get() : new FixedArchitecture(shape.cell());
+      weights = new NamedVariables(model, shape, "weights");
+      averages = new NamedVariables(model, shape, "averages");
+      trained = new TrainedVariables(model, shape, weights, method);
+      training = model.training(model.equations("model", shape.sizes(), wiring, _ -> trained));
+      scoredSet = tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar()));
+      scoring =
+          scoring("current", wiring, scope.isCompiled() ? eitherWeights(tf) : weights.weights());
+      scoringOfAverages =
+          scope.isCompiled() ? scoring : scoring("averages", wiring, averages.weights());
       averageShare = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-      for (String name : shape.weights().keySet()) {
-        averaging.add(average(tf, weights.get(name), averages.get(name)));
-      }
-      session = sessionSettings.open(graph);
+      averaging =
+          scope
+              .named("averaging")
+              .computation(
+                  List.of(),
+                  shape.weights().keySet().stream()
+                      .map(name -> average(tf, weights.get(name), averages.get(name)))
+                      .toList());
     } catch (RuntimeException | Error e) {
-      graph.close();
+      model.close();
       throw e;
     }
+  }
+
+  private DeviceModel.Scoring scoring(String name, Wiring wiring, CellWeights scored) {
+    return model.scoring(model.equations(name, shape.sizes(), wiring, _ -> trained), _ -> scored);
+  }
+
+  /** Lets one compiled program score both sets of weights. */
+  private CellWeights eitherWeights(Ops tf) {
+    Operand<TBool> isCurrent = tf.math.equal(scoredSet, tf.constant(0));
+    return shape.tensors(
+        name -> tf.select(isCurrent, weights.get(name).value(), averages.get(name).value()));
   }
 
   /** Updates a running average over k steps: {@code average += (weight - average) / k}. */
@@ -127,18 +155,42 @@ public final class CellModel implements AutoCloseable {
     return shape;
   }
 
+  /** Returns the hidden state of the training. */
+  public LeaseState state() {
+    return model.state();
+  }
+
   /**
-   * Trains the current weights on a minibatch.
+   * Trains the current weights on a minibatch, from the {@link #state}.
    *
-   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
-   *     stream
    * @param counter the number of earlier steps, which also seeds the dropout masks
    */
-  public TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter) {
-    try (Feeds run = new Feeds(session)) {
-      trained.feed(run, counter);
-      return training.train(run, minibatch, carry, shape.sizes().parts(), learningRate, counter);
-    }
+  public TrainingStep train(Minibatch minibatch, float learningRate, long counter) {
+    return training.train(input(minibatch, learningRate, counter), run -> feedStep(run, counter));
+  }
+
+  /**
+   * Trains as a member of a team.
+   *
+   * @param team overwrites this worker's gradients with the team's
+   */
+  public TrainingStep train(
+      Minibatch minibatch, float learningRate, long counter, Consumer<List<float[]>> team) {
+    return training.train(
+        input(minibatch, learningRate, counter), run -> feedStep(run, counter), team);
+  }
+
+  private StepInput input(Minibatch minibatch, float learningRate, long counter) {
+    return new StepInput(minibatch, shape.sizes().parts(), learningRate, counter);
+  }
+
+  private void feedStep(Feeds run, long counter) {
+    trained.feed(run, counter);
+    feedCell(run);
+  }
+
+  private void feedCell(Feeds run) {
+    fedCell.ifPresent(input -> input.feed(run, shape.cell(), shape.cell().nodes()));
   }
 
   /** Names the minibatch that will follow the next one, so that a GPU need not wait for it. */
@@ -147,35 +199,13 @@ public final class CellModel implements AutoCloseable {
   }
 
   /**
-   * Trains as a member of a team.
-   *
-   * @param averaging overwrites this worker's gradients with the team's
-   */
-  public TrainingStep train(
-      Minibatch minibatch,
-      float[] carry,
-      float learningRate,
-      long counter,
-      Consumer<List<float[]>> averaging) {
-    try (Feeds first = new Feeds(session);
-        Feeds second = new Feeds(session)) {
-      TrainingGraph.Gradient gradient =
-          training.gradient(first, minibatch, carry, shape.sizes().parts(), counter);
-      averaging.accept(gradient.values());
-      trained.feed(second, counter);
-      return gradient.step(second, learningRate);
-    }
-  }
-
-  /**
    * Adds the current weights to their running average.
    *
    * @param count the number of steps averaged, including this one; pass 1 to restart the average
    */
   public void average(long count) {
-    try (Feeds run = new Feeds(session).scalar(averageShare, 1f / count)) {
-      averaging.forEach(run::target);
-      run.run().close();
+    try (Feeds run = new Feeds(model.session()).scalar(averageShare, 1f / count)) {
+      averaging.run(run).close();
     }
   }
 
@@ -186,15 +216,17 @@ public final class CellModel implements AutoCloseable {
    *     stream
    */
   public MinibatchScore evaluate(Weights which, Minibatch minibatch, float[] carry) {
-    try (Feeds run = new Feeds(session)) {
-      return (which == Weights.CURRENT ? scoring : scoringOfAverages)
-          .evaluate(run, minibatch, carry, shape.sizes().parts());
-    }
+    return (which == Weights.CURRENT ? scoring : scoringOfAverages)
+        .evaluate(
+            minibatch,
+            carry,
+            shape.sizes().parts(),
+            run -> feedCell(run.scalar(scoredSet, which == Weights.CURRENT ? 0 : 1)));
   }
 
   /** Returns the exact values of the weights. */
   public WeightSet read(Weights which) {
-    return variables(which).read(session);
+    return variables(which).read();
   }
 
   /**
@@ -204,20 +236,22 @@ public final class CellModel implements AutoCloseable {
    *     weights
    */
   public void write(Weights which, WeightSet values) {
-    variables(which).write(session, values);
+    variables(which).write(values);
   }
 
   /** Returns the {@linkplain TrainingMethod#moments moments} of the method. */
   public List<WeightSet> moments() {
-    return trained.read(session);
+    return trained.moments().stream().map(NamedVariables::read).toList();
   }
 
   public void writeMoments(List<WeightSet> values) {
-    trained.write(session, values);
+    for (int i = 0; i < trained.moments().size(); i++) {
+      trained.moments().get(i).write(values.get(i));
+    }
   }
 
   /**
-   * Gives all weights and moments the values with which a training begins.
+   * Gives all weights, the moments and the state the values with which a training begins.
    *
    * @param logFrequencies gives those of the tokens in the training split, [V]
    */
@@ -225,7 +259,8 @@ public final class CellModel implements AutoCloseable {
     WeightSet initial = method.initialWeights(shape, random, logFrequencies);
     write(Weights.CURRENT, initial);
     write(Weights.AVERAGED, initial);
-    writeMoments(method.moments().stream().map(name -> shape.zeros()).toList());
+    trained.moments().forEach(moment -> moment.blocks().clear());
+    state().begin(new float[0]);
   }
 
   private NamedVariables variables(Weights which) {
@@ -234,7 +269,6 @@ public final class CellModel implements AutoCloseable {
 
   @Override
   public void close() {
-    session.close();
-    graph.close();
+    model.close();
   }
 }

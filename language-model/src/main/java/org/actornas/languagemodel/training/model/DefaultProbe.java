@@ -44,7 +44,7 @@ public final class DefaultProbe {
     CellShape shape = new CellShape(cell, sizes.with(cell.parts()).asLstm().projecting(96, 256));
     CounterRandom random = new CounterRandom(1);
     Streams text = corpus.streams(Split.TRAIN, BATCH);
-    float[] state = new float[BATCH * shape.sizes().state()];
+
     TrainingMethod method = new AdamWMethod(0.05f, 0, 0);
     try (CellModel model =
         new CellModel(shape, BATCH, Regularization.none(25, 100), method, session, random)) {
@@ -53,14 +53,15 @@ public final class DefaultProbe {
       second.arrays().values().forEach(array -> Arrays.fill(array.values(), SECOND_MOMENT));
       model.write(CellModel.Weights.CURRENT, before);
       model.writeMoments(List.of(shape.zeros(), second));
-      double loss = model.train(text.at(POSITION, STEPS), state, 1, POSITION).loss();
+
+      double loss = model.train(text.at(POSITION, STEPS), 1, POSITION).loss();
       List<float[]> changes = changes(before, model.read(CellModel.Weights.CURRENT));
       changes.addAll(changes(shape.zeros(), model.moments().get(0)));
       long begun = nanoTime.getAsLong();
       for (int i = 1; i <= TIMED_STEPS; i++) {
         int position = POSITION + i * STEPS;
         model.announce(() -> text.at(position + STEPS, STEPS));
-        var _ = model.train(text.at(position, STEPS), state, 0, POSITION);
+        var _ = model.train(text.at(position, STEPS), 0, POSITION);
       }
       double seconds = (nanoTime.getAsLong() - begun) / 1e9;
       return new ProbeStep(loss, changes, TIMED_STEPS * BATCH * STEPS / seconds);

@@ -4,39 +4,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.actornas.languagemodel.cell.Wiring;
+import java.util.stream.Collectors;
+import org.actornas.languagemodel.graph.DeviceModel;
+import org.actornas.languagemodel.model.BlockVariables;
+import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.languagemodel.ops.CellWeights;
-import org.actornas.tensorflow.Feeds;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
-import org.tensorflow.Result;
-import org.tensorflow.Session;
-import org.tensorflow.op.Ops;
+import org.tensorflow.ndarray.Shape;
 import org.tensorflow.types.TFloat32;
 
-/** All weights of one cell as TensorFlow variables. */
+/** The weights of one model as variables, under the names of its {@link CellShape}. */
 public final class NamedVariables {
   private final CellShape shape;
-  private final Wiring wiring;
-  private final Map<String, Variable> variables = new LinkedHashMap<>();
+
+  private final BlockVariables blocks;
 
   /**
-   * @param prefix a prefix for all variable names, so that a graph can have several sets of
-   *     variables
+   * @param name sets these variables apart from the other sets of the model
    */
-  public NamedVariables(Ops tf, CellShape shape, Wiring wiring, String prefix) {
-    this.shape = shape;
-    this.wiring = wiring;
+  public NamedVariables(DeviceModel model, CellShape shape, String name) {
+    Map<BlockName, Shape> shapes = new LinkedHashMap<>();
     shape
         .weights()
         .forEach(
-            (name, size) ->
-                variables.put(
-                    name, Variable.create(tf, prefix + "/" + name, FloatArray.tensorShape(size))));
+            (weights, size) ->
+                shapes.put(CellBlocks.ofPart(weights), FloatArray.tensorShape(size)));
+    this.shape = shape;
+
+    this.blocks = new BlockVariables(model, name, shapes, List.of());
   }
 
-  Variable get(String name) {
-    return Objects.requireNonNull(variables.get(name), name);
+  public BlockVariables blocks() {
+    return blocks;
+  }
+
+  public Variable get(String name) {
+    return blocks.variable(CellBlocks.ofPart(name));
   }
 
   CellWeights weights() {
@@ -52,40 +57,24 @@ public final class NamedVariables {
     named.put(CellShape.EMBEDDING, gradients.embedding());
     named.put(CellShape.INPUT, gradients.input());
     named.put(CellShape.INPUT_BIAS, gradients.inputBias());
-    for (List<Integer> group : shape.sizes().isLstm() ? List.of(List.of(0)) : wiring.groups()) {
-      for (int node : group) {
-        named.put(CellShape.matrix(node), gradients.matrices().get(node));
-      }
+    // The order is the same for all cells, so that they can share a compiled program.
+    for (int node = 0; node < shape.sizes().nodes(); node++) {
+      named.put(CellShape.matrix(node), gradients.matrices().get(node));
     }
 
     named.putAll(gradients.further());
     return named;
   }
 
-  /** Reads all variables in one run, because each new run takes long to plan. */
-  public WeightSet read(Session session) {
-    try (Feeds run = new Feeds(session)) {
-      variables.values().forEach(variable -> run.fetch(variable.value()));
-      try (Result result = run.run()) {
-        Map<String, FloatArray> arrays = new LinkedHashMap<>();
-        shape
-            .weights()
-            .forEach(
-                (name, size) ->
-                    arrays.put(name, new FloatArray(size, Feeds.array(result, arrays.size()))));
-        return new WeightSet(arrays);
-      }
-    }
+  public WeightSet read() {
+    Map<BlockName, float[]> values = blocks.readAll();
+    return shape.collect(one -> Objects.requireNonNull(values.get(CellBlocks.ofPart(one.name()))));
   }
 
-  public void write(Session session, WeightSet weights) {
+  public void write(WeightSet weights) {
     weights.requireShape(shape);
-    try (Feeds run = new Feeds(session)) {
-      variables.forEach(
-          (name, variable) ->
-              run.array(variable.input(), variable.shape(), weights.get(name).values())
-                  .target(variable.assignment()));
-      run.run().close();
-    }
+    blocks.write(
+        shape.weights().keySet().stream()
+            .collect(Collectors.toMap(CellBlocks::ofPart, name -> weights.get(name).values())));
   }
 }

@@ -16,7 +16,8 @@ public final class OpenModels implements AutoCloseable {
   private final Map<Kind, CellModel> idle = new LinkedHashMap<>();
 
   /** The settings in which the graphs of one search differ. */
-  public record Kind(CellShape shape, Regularization regularization, TrainingMethod method) {}
+  public record Kind(
+      CellShape shape, Regularization regularization, TrainingMethod method, boolean isBrief) {}
 
   /**
    * @param most the number of models to keep, including the one that is lent

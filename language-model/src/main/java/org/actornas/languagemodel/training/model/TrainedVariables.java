@@ -1,15 +1,13 @@
 package org.actornas.languagemodel.training.model;
 
 import java.util.List;
-import org.actornas.languagemodel.cell.Wiring;
 import org.actornas.languagemodel.graph.CellVariables;
+import org.actornas.languagemodel.graph.DeviceModel;
 import org.actornas.languagemodel.ops.CellWeights;
 import org.actornas.languagemodel.optimizer.Optimizer;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
-import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 
@@ -22,13 +20,18 @@ public final class TrainedVariables implements CellVariables {
   private final Operand<TFloat32> step;
 
   public TrainedVariables(
-      Ops tf, CellShape shape, Wiring wiring, NamedVariables weights, TrainingMethod method) {
+      DeviceModel model, CellShape shape, NamedVariables weights, TrainingMethod method) {
     this.shape = shape;
     this.method = method;
     this.weights = weights;
     this.moments =
-        method.moments().stream().map(name -> new NamedVariables(tf, shape, wiring, name)).toList();
-    this.step = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+        method.moments().stream().map(name -> new NamedVariables(model, shape, name)).toList();
+    this.step =
+        model
+            .scope()
+            .named("method")
+            .tf()
+            .placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
   }
 
   @Override
@@ -55,13 +58,8 @@ public final class TrainedVariables implements CellVariables {
     run.scalar(step, stepsBefore + 1f);
   }
 
-  public List<WeightSet> read(Session session) {
-    return moments.stream().map(set -> set.read(session)).toList();
-  }
-
-  public void write(Session session, List<WeightSet> values) {
-    for (int i = 0; i < moments.size(); i++) {
-      moments.get(i).write(session, values.get(i));
-    }
+  /** Returns a set of variables for each of the {@linkplain TrainingMethod#moments moments}. */
+  public List<NamedVariables> moments() {
+    return moments;
   }
 }

@@ -3,13 +3,13 @@ package org.actornas.languagemodel.recipe.onestage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.nio.FloatBuffer;
 import java.util.stream.IntStream;
 import org.actornas.languagemodel.SmallRecipes;
 import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.ArchitectureText;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.DeviceModel;
 import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.languagemodel.speed.CostModel;
@@ -17,6 +17,7 @@ import org.actornas.languagemodel.training.SmallTraining;
 import org.actornas.languagemodel.training.model.CellModel;
 import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.languagemodel.training.model.LstmSize;
+import org.actornas.languagemodel.training.model.NamedVariables;
 import org.actornas.languagemodel.training.model.SgdMethod;
 import org.actornas.languagemodel.training.model.Sizing;
 import org.actornas.languagemodel.training.model.TrainingMethod;
@@ -71,12 +72,12 @@ class OneStageModelTest {
         CellModel alone = new CellModel(own, 4, PLAIN, new SessionSettings(device, 1, 1), RANDOM)) {
       alone.write(CellModel.Weights.CURRENT, shared.weightsOf(own));
 
-      float loss =
-          shared.train(own.cell(), STREAMS.at(60, 6), shared.resume(new float[0]), 1, 0).loss();
+      shared.resume(new float[0]);
+      shared.enqueue(own.cell(), STREAMS.at(60, 6), 1, 0);
+      float loss = (float) shared.state().totals().loss();
 
       assertThat(own.parameters()).isLessThanOrEqualTo(1500);
-      assertThat(alone.train(STREAMS.at(60, 6), new float[4 * own.sizes().state()], 1, 0).loss())
-          .isCloseTo(loss, within(1e-5f));
+      assertThat(alone.train(STREAMS.at(60, 6), 1, 0).loss()).isCloseTo(loss, within(1e-5f));
       WeightSet expected = alone.read(CellModel.Weights.CURRENT);
       shared
           .weightsOf(own)
@@ -92,7 +93,7 @@ class OneStageModelTest {
   @Test
   void an_untrained_layer_changes_nothing() {
     try (OneStageModel shared = open(RECIPE.training().method(), 0.02f, Device.CPU)) {
-      float[] state = shared.resume(new float[0]);
+      float[] state = shared.state().carry();
 
       assertThat(shared.evaluate(model("lstm + layer 0 0 1"), STREAMS.at(0, 6), state).totalLoss())
           .isEqualTo(shared.evaluate(model("lstm"), STREAMS.at(0, 6), state).totalLoss());
@@ -122,13 +123,15 @@ class OneStageModelTest {
 
   private static double lengthOfStep(boolean inNewLease) {
     try (OneStageModel model = open(RECIPE.training().method(), 0.02f, Device.CPU)) {
-      float[] state = model.resume(new float[0]);
+      model.resume(new float[0]);
       for (int step = 0; step < 15; step++) {
-        state = model.train(ALL.cell(), STREAMS.at(6 * step, 6), state, 1, step).carry();
+        model.enqueue(ALL.cell(), STREAMS.at(6 * step, 6), 1, step);
       }
       float[] before = model.weightsOf(ALL).get("w_input").values();
-      float[] carry = inNewLease ? model.resume(model.suspend(state)) : state;
-      var _ = model.train(ALL.cell(), STREAMS.at(90, 6), carry, 1, 15);
+      if (inNewLease) {
+        model.resume(model.suspend());
+      }
+      model.enqueue(ALL.cell(), STREAMS.at(90, 6), 1, 15);
       float[] after = model.weightsOf(ALL).get("w_input").values();
       return IntStream.range(0, after.length)
           .mapToDouble(i -> Math.abs(after[i] - before[i]))
@@ -137,11 +140,11 @@ class OneStageModelTest {
   }
 
   private static float[] lease(OneStageModel model, float[] carry) {
-    float[] state = model.resume(carry);
+    model.resume(carry);
     for (int step = 0; step < 3; step++) {
-      state = model.train(ALL.cell(), STREAMS.at(6 * step, 6), state, 1, step).carry();
+      model.enqueue(ALL.cell(), STREAMS.at(6 * step, 6), 1, step);
     }
-    return model.suspend(state);
+    return model.suspend();
   }
 
   @Test
@@ -155,15 +158,24 @@ class OneStageModelTest {
                       i -> values[i] = (float) ((i / one.columns()) * (1 + i % one.columns())));
               return values;
             });
-    FloatBuffer means = FloatBuffer.allocate(FactoredMoments.size(ALL));
+    try (DeviceModel model =
+        new DeviceModel(SessionSettings.singleThreaded(), 1, 1, PLAIN, RANDOM)) {
+      NamedVariables variables = new NamedVariables(model, ALL, "moments");
+      FactoredMoments factored = new FactoredMoments(model, ALL, variables);
+      variables.write(moments);
+      float[] means = factored.read();
+      variables.blocks().clear();
 
-    FactoredMoments.write(ALL, moments, means);
+      factored.write(means);
 
-    FactoredMoments.read(ALL, means.flip())
-        .arrays()
-        .forEach(
-            (name, array) ->
-                assertThat(array.values())
-                    .containsExactly(moments.get(name).values(), within(1e-3f)));
+      assertThat(means).hasSize(FactoredMoments.size(ALL));
+      variables
+          .read()
+          .arrays()
+          .forEach(
+              (name, array) ->
+                  assertThat(array.values())
+                      .containsExactly(moments.get(name).values(), within(1e-3f)));
+    }
   }
 }

@@ -12,6 +12,7 @@ import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.ArchitectureText;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.languagemodel.training.SmallTraining;
 import org.actornas.languagemodel.training.model.CellModel.Weights;
 import org.actornas.protocol.random.CounterRandom;
@@ -57,8 +58,8 @@ class AdamWMethodTest {
         CellModel adam = model(ADAMW)) {
       WeightSet before = sgd.read(Weights.CURRENT);
       adam.writeMoments(List.of(first, second));
-      assertThat(sgd.train(TEXT, new float[20], 1, 2).gradientNorm()).isGreaterThan(0.1f);
-      adam.train(TEXT, new float[20], 0.05f, 2);
+      assertThat(Stepped.train(sgd, TEXT, new float[20], 1, 2).gradientNorm()).isGreaterThan(0.1f);
+      Stepped.train(adam, TEXT, new float[20], 0.05f, 2);
       for (String name : SHAPE.weights().keySet()) {
         float[] expected = before.get(name).values();
         float[] descended = sgd.read(Weights.CURRENT).get(name).values();
@@ -85,7 +86,7 @@ class AdamWMethodTest {
     state[0] = Float.NaN;
     try (CellModel adam = model(ADAMW)) {
       adam.writeMoments(moments);
-      assertThat(adam.train(TEXT, state, 0.05f, 0).applied()).isFalse();
+      assertThat(Stepped.train(adam, TEXT, state, 0.05f, 0).applied()).isFalse();
       assertThat(adam.moments()).usingRecursiveComparison().isEqualTo(moments);
       assertThat(adam.read(Weights.CURRENT)).usingRecursiveComparison().isEqualTo(drawn(1, 0.9f));
     }

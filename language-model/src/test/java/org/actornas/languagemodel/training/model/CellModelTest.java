@@ -10,6 +10,7 @@ import org.actornas.languagemodel.dropout.Regularization;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.Drawn;
+import org.actornas.languagemodel.graph.Stepped;
 import org.actornas.languagemodel.training.model.CellModel.Weights;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class CellModelTest {
     try (CellModel model = model()) {
       for (int step = 0; step < 5; step++) {
         if (step > 0) {
-          model.train(Drawn.minibatch(step), Drawn.state(step), 1, step);
+          Stepped.train(model, Drawn.minibatch(step), Drawn.state(step), 1, step);
           model.average(step + 1);
         }
         model

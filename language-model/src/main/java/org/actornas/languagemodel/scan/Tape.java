@@ -1,8 +1,8 @@
-package org.actornas.languagemodel.cell;
+package org.actornas.languagemodel.scan;
 
 import java.util.Collections;
 import java.util.List;
-import org.actornas.languagemodel.cell.TimeLoop.LoopVariable;
+import org.actornas.languagemodel.scan.TimeLoop.LoopVariable;
 import org.tensorflow.Operand;
 import org.tensorflow.Operation;
 import org.tensorflow.Output;
@@ -24,7 +24,7 @@ import org.tensorflow.types.family.TType;
  * <p>The Java API has no class for the tuples' type, {@code DT_VARIANT}. Operations that name this
  * type are therefore built by hand.
  */
-public final class Tape {
+public final class Tape implements Scan.Replay {
   private final List<Output<TFloat32>> recorded;
   private final Operation replayed; // has one output for each recorded tensor
 
@@ -65,8 +65,8 @@ public final class Tape {
         .build();
   }
 
-  /** Returns the value of a recorded tensor in the backward loop's current time step. */
-  public Operand<TFloat32> replay(Operand<TFloat32> tensor) {
+  @Override
+  public <T extends TType> Operand<T> of(Operand<T> tensor) {
     int index = recorded.indexOf(tensor.asOutput());
     if (index < 0) {
       throw new IllegalArgumentException(

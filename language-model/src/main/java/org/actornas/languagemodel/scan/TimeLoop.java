@@ -1,16 +1,17 @@
-package org.actornas.languagemodel.cell;
+package org.actornas.languagemodel.scan;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.actornas.languagemodel.ops.Factors;
+import org.actornas.languagemodel.ops.GraphScope;
 import org.actornas.languagemodel.ops.TensorList;
 import org.actornas.tensorflow.BackEdges;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
+import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Enter;
 import org.tensorflow.op.core.Merge;
@@ -18,7 +19,6 @@ import org.tensorflow.op.core.SwitchCond;
 import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
-import org.tensorflow.types.family.TFloating;
 import org.tensorflow.types.family.TType;
 
 /**
@@ -29,7 +29,7 @@ import org.tensorflow.types.family.TType;
  * through {@link #invariant}, {@link #current} and {@link #variable}. They leave it only through
  * {@link #collect} and {@link LoopVariable#update}.
  */
-public final class TimeLoop {
+public final class TimeLoop implements TimeStep {
   /** Each time step needs the result of the one before, so overlapping them gains nothing. */
   private static final Enter.Options ONE_AT_A_TIME = Enter.parallelIterations(1L);
 
@@ -90,12 +90,17 @@ public final class TimeLoop {
     var _ = step.update(body.math.add(time, invariant(stride)));
   }
 
-  /** Returns the builder that adds operations to the body. */
+  @Override
+  public GraphScope scope() {
+    return scope;
+  }
+
+  @Override
   public Ops tf() {
     return body;
   }
 
-  /** Makes a tensor from outside the loop available in each iteration. */
+  @Override
   @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
   public <T extends TType> Operand<T> invariant(Operand<T> tensor) {
     if (isSingle) {
@@ -107,22 +112,12 @@ public final class TimeLoop {
             outer -> scope.tf().enter(outer, frame, ONE_AT_A_TIME, Enter.isConstant(true)));
   }
 
-  /** Returns the current time step's slice of a tensor from outside the loop, [T, ...]. */
+  @Override
   public Operand<TFloat32> current(Operand<TFloat32> sequence) {
     // A list reads its index on the host. Gather would upload it to a GPU in each iteration.
     TensorList slices = TensorList.of(scope.tf(), sequence);
     return new TensorList(invariant(slices.handle()), invariant(slices.elementShape()))
         .get(body, time);
-  }
-
-  /** Multiplies a tensor of the body by a mask from outside the loop, if there is one. */
-  Operand<TFloat32> masked(Operand<TFloat32> value, @Nullable Operand<TFloat32> mask) {
-    return mask == null ? value : body.math.mul(value, invariant(mask));
-  }
-
-  /** Converts a tensor of the body to a factor of matrix products. */
-  public Operand<TFloating> factor(Operand<TFloat32> tensor) {
-    return Factors.of(body, scope.precision(), tensor);
   }
 
   /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */
@@ -159,19 +154,20 @@ public final class TimeLoop {
     TensorList all = new TensorList(variable.update(list.handle()), empty.elementShape());
     Operand<TInt32> count = tf.constant(matrices.size());
     Operand<TInt32> ascending = tf.range(tf.constant(0), tf.math.mul(steps, count), count);
-    return new Sequences<>(all, type, backward ? tf.reverse(ascending, tf.array(0)) : ascending);
+    return new Listed<>(all, type, backward ? tf.reverse(ascending, tf.array(0)) : ascending);
   }
 
   /**
-   * The values of several matrices in all time steps.
-   *
    * @param starts the index in the list of each time step's first matrix, [T]
    */
-  public record Sequences<T extends TType>(TensorList list, Class<T> type, Operand<TInt32> starts) {
-    /**
-     * Copies the values of one matrix into a tensor, [T, rows, columns]. Time step 0 comes first,
-     * even if the loop runs backward.
-     */
+  private record Listed<T extends TType>(TensorList list, Class<T> type, Operand<TInt32> starts)
+      implements Sequences<T> {
+    @Override
+    public Op end() {
+      return list.handle();
+    }
+
+    @Override
     public Operand<T> get(Ops tf, int matrix) {
       return list.gather(tf, tf.math.add(starts, tf.constant(matrix)), type);
     }
