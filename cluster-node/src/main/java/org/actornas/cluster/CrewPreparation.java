@@ -67,7 +67,8 @@ record CrewPreparation(NodeSettings node, WorkFolders work) {
                     WorkerCrew.StoreAccess.remote(search.weights(), transfer, parts),
                     natives,
                     rejections,
-                    Optional.of(trials))),
+                    Optional.of(trials),
+                    true)),
         parts::tokens,
         () -> parts.busyNanos(System.nanoTime()).stream().mapToLong(Long::longValue).sum(),
         () -> {

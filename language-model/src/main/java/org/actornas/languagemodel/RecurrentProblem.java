@@ -164,7 +164,7 @@ public record RecurrentProblem(
         if (recipe.mayLookUp()) {
           var _ = text.index(); // before the first lease, whose time counts as the worker's speed
         }
-        WorkerWeights weights = recipe.open(text, seat.session());
+        WorkerWeights weights = recipe.open(text, seat.session().forSteps(sharedSteps()));
         return new WorkerEngine(
             settings,
             text,
@@ -189,6 +189,11 @@ public record RecurrentProblem(
         return progress;
       }
     };
+  }
+
+  private long sharedSteps() {
+    return (long) schedule.epochs()
+        * (schedule.shared().minibatches() + schedule.controller().steps());
   }
 
   private int scoredMinibatches() {

@@ -48,6 +48,8 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    * @param natives the models of the workers. Each worker closes its own model
    * @param rejections receives a message when all workers are rejected
    * @param kept empty unless trials can outlive their workers
+   * @param mayJoinLate whether other workers may be at work. They would wait for a first lease that
+   *     compiles
    */
   public record Partners(
       String name,
@@ -55,15 +57,16 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
       StoreAccess store,
       NativeResources natives,
       ActorRef<Rejection> rejections,
-      Optional<KeptTrials> kept) {
-    /** The partners of workers whose trials end with them. */
+      Optional<KeptTrials> kept,
+      boolean mayJoinLate) {
+    /** The partners of workers that begin and end with their search. */
     public Partners(
         String name,
         ActorRef<ControllerProtocol> controller,
         StoreAccess store,
         NativeResources natives,
         ActorRef<Rejection> rejections) {
-      this(name, controller, store, natives, rejections, Optional.empty());
+      this(name, controller, store, natives, rejections, Optional.empty(), false);
     }
   }
 
@@ -179,7 +182,9 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
             .spawn(
                 Worker.create(
                     new WorkerDescription(name(number), device.text(), parts.corpusHash()),
-                    parts.workerSettings(device),
+                    parts
+                        .workerSettings()
+                        .warmingUp(partners.mayJoinLate() && parts.mayCompileOn(device)),
                     new Worker.Partners(
                         partners.controller(),
                         stores.computeIfAbsent(

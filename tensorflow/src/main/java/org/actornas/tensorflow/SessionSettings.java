@@ -19,10 +19,10 @@ import org.tensorflow.proto.RewriterConfig;
  *     On a CPU, the language model divides each minibatch among these threads, which changes the
  *     rounding
  * @param precision the precision of the language model. Other graphs always use float32
- * @param compiles whether XLA compiles the steps of the language model and of the policy
+ * @param compile where XLA compiles the steps of the language model and of the policy
  */
 public record SessionSettings(
-    Device device, int intraOpThreads, int interOpThreads, Precision precision, boolean compiles) {
+    Device device, int intraOpThreads, int interOpThreads, Precision precision, Compile compile) {
   /**
    * Makes TensorFlow run operations on the thread that calls the session. Any negative thread count
    * has this effect.
@@ -40,7 +40,7 @@ public record SessionSettings(
   /** Creates settings that compile only for a GPU. */
   public SessionSettings(
       Device device, int intraOpThreads, int interOpThreads, Precision precision) {
-    this(device, intraOpThreads, interOpThreads, precision, device.isGpu());
+    this(device, intraOpThreads, interOpThreads, precision, Compile.AUTO);
   }
 
   /** Creates settings for float32. */
@@ -69,7 +69,17 @@ public record SessionSettings(
    * to add their terms in a repeatable order.
    */
   public SessionSettings sequential() {
-    return new SessionSettings(device, intraOpThreads, 1, precision, compiles);
+    return new SessionSettings(device, intraOpThreads, 1, precision, compile);
+  }
+
+  /** Returns these settings for shared weights that train and score so many minibatches. */
+  public SessionSettings forSteps(long steps) {
+    return new SessionSettings(
+        device, intraOpThreads, interOpThreads, precision, compile.forSteps(steps));
+  }
+
+  public boolean compiles() {
+    return compile.on(device);
   }
 
   /**

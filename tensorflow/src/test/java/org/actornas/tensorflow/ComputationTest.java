@@ -35,7 +35,9 @@ class ComputationTest {
     boolean compiles = compile.on(Device.CPU);
     try (Graph graph = Gpus.newGraph();
         Session session =
-            new SessionSettings(Device.CPU, 1, 1, Precision.FLOAT32, compiles).open(graph)) {
+            new SessionSettings(
+                    Device.CPU, 1, 1, Precision.FLOAT32, compiles ? Compile.ALWAYS : Compile.NEVER)
+                .open(graph)) {
       Ops tf = Device.CPU.operations(graph);
       Variable weight = Variable.create(tf, "weight", Shape.scalar());
       Operand<TFloat32> terms = tf.placeholder(TFloat32.class);

@@ -22,8 +22,7 @@ import org.actornas.text.corpus.Corpus;
 
 /**
  * Measures the speed that the host's work allows the models of the recipe one-stage, with about 4
- * million parameters. {@code .ci/gpu} starts it on the stand-in for CUDA. The arguments are the
- * text and the value of {@code tensorflow.compile}.
+ * million parameters. {@code .ci/gpu} starts it on the stand-in for CUDA. The argument is the text.
  */
 final class GpuOneStageProcess {
   private static final Device GPU = Device.gpu(0);
@@ -34,8 +33,8 @@ final class GpuOneStageProcess {
   private GpuOneStageProcess() {}
 
   public static void main(String[] arguments) throws Exception {
-    SearchConfig small = config(arguments[0], arguments[1], 32);
-    SearchConfig large = config(arguments[0], arguments[1], 256);
+    SearchConfig small = config(arguments[0], 32);
+    SearchConfig large = config(arguments[0], 256);
     var _ = Gpus.open(large.session(GPU), large.gpuMath());
     Corpus corpus = large.corpus().load();
     RecurrentCell usual = large.recipe().cells().layout().standard().orElseThrow();
@@ -56,7 +55,7 @@ final class GpuOneStageProcess {
     System.out.print(Result.markdown(results));
   }
 
-  private static SearchConfig config(String text, String compile, int batch) throws Exception {
+  private static SearchConfig config(String text, int batch) throws Exception {
     return new ConfigSources()
         .assignment("run.recipe=one-stage")
         .assignment("search-space.lookup=true")
@@ -67,7 +66,6 @@ final class GpuOneStageProcess {
         .assignment("from-scratch.embedding-size=240")
         .assignment("from-scratch.batch-size=" + batch)
         .assignment("workers.devices=" + GPU)
-        .assignment("tensorflow.compile=" + compile)
         .resolve()
         .on(Runtime.getRuntime().availableProcessors())
         .settings();

@@ -52,11 +52,7 @@ final class SimulatedWorker implements Consumer<WorkerProtocol>, AutoCloseable {
     this.description = new WorkerDescription(id, "cpu", parts.corpusHash());
     this.core =
         new WorkerCore(
-            id,
-            parts.workerSettings(Device.CPU),
-            parts::blocksOf,
-            time::now,
-            () -> NOPLogger.NOP_LOGGER);
+            id, parts.workerSettings(), parts::blocksOf, time::now, () -> NOPLogger.NOP_LOGGER);
     this.engine =
         new SimulatedEngine(
             time, parts.engine(Device.CPU, new AtomicLong()), this::handle, slowness);

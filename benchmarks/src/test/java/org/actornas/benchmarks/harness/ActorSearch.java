@@ -100,7 +100,7 @@ final class ActorSearch implements AutoCloseable {
     return kit.spawn(
         Worker.create(
             new WorkerDescription(id, "cpu", parts.corpusHash()),
-            parts.workerSettings(Device.CPU),
+            parts.workerSettings(),
             new Worker.Partners(
                 controller,
                 store,

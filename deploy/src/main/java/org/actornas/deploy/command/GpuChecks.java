@@ -31,7 +31,7 @@ final class GpuChecks {
 
   static List<Check> of(Device device, GpuMath math, Compile compile, Precision precision) {
     SessionSettings session =
-        new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision, compile.on(device));
+        new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision, compile);
     SessionSettings core = SessionSettings.singleThreaded();
     try {
       List<Check> checks = new ArrayList<>();

@@ -233,6 +233,12 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
+  private static boolean compiles(SearchConfig config) {
+    return config.text().isPresent()
+        && config.tensorFlowDevices().stream()
+            .anyMatch(device -> config.session(device).compiles());
+  }
+
   private void search(
       LocalRun prepared,
       Interruption interruption,
@@ -252,6 +258,9 @@ final class RunCommand implements Callable<Integer> {
           screen.log(
               "watch it in a browser: "
                   + SuggestedCommand.of("web", String.valueOf(run.path().getParent())));
+        }
+        if (compiles(prepared.config().settings())) {
+          screen.log("each new kind of step waits for the compiler, for up to a minute");
         }
       }
       interruption.onInterrupt(cause -> search.stop(cause.name()));

@@ -31,7 +31,7 @@ final class CopyingPart extends PartModel {
 
   @Override
   public double launches(int window, int steps) {
-    return 93;
+    return 30;
   }
 
   @Override

@@ -45,7 +45,7 @@ final class InputGate extends PartModel {
 
   @Override
   public double launches(int size, int steps) {
-    return 3.3 * steps;
+    return 1.4 * steps;
   }
 
   @Override

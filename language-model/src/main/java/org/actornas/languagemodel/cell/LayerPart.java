@@ -42,7 +42,7 @@ final class LayerPart extends PartModel {
 
   @Override
   public double launches(int nodes, int steps) {
-    return (21.7 + 16.7 * nodes) * steps;
+    return (12.8 + 5.0 * nodes) * steps;
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class LookupPart extends PartModel {
 
   @Override
   public double launches(int matches, int steps) {
-    return 59;
+    return 21;
   }
 
   @Override

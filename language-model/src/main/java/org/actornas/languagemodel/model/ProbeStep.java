@@ -43,12 +43,10 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
     List<BlockValue> initial = new InitialWeights(random, 0.1f).of(SHAPE);
     List<BlockName> used = SHAPE.touchedBy(List.of(CELL));
     Minibatch text = new Minibatch(STEPS, BATCH, words(random, 0), words(random, 1));
-
     ModelSettings settings = new ModelSettings(SHAPE, BATCH, STEPS, Regularization.none(25, 100));
     try (SharedModel model = new SharedModel(settings, session, random)) {
       initial.forEach(block -> model.write(block.name(), block.values()));
       used.forEach(model.deltas()::mark);
-
       double loss = model.train(CELL, text, LEARNING_RATE, 0).loss();
       List<float[]> changes = new ArrayList<>(List.of(GraphMasks.sample(session, SHAPE, random)));
       for (BlockName block : used) {

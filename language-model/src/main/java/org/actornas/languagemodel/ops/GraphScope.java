@@ -29,7 +29,6 @@ public record GraphScope(
   /** A CPU that compiles gets the graph of a GPU. */
   public static GraphScope of(Graph graph, SessionSettings session) {
     Device device = session.device();
-
     boolean isCpu = !device.isGpu() && !session.compiles();
     int shards = isCpu ? Math.min(session.interOpThreads(), MAX_SHARDS) : 1;
     return new GraphScope(

@@ -31,8 +31,8 @@ public enum CostModel {
 
   private static final double SECONDS_OF_LAUNCH = 8e-6;
 
-  /** The kernels of the plain LSTM for each time step. */
-  private static final double LAUNCHES_OF_LSTM = 38;
+  /** The kernels of the plain LSTM for each time step, once it is compiled. */
+  private static final double LAUNCHES_OF_LSTM = 16.5;
 
   /** How many cores compute as fast. */
   private final double cores;

@@ -67,7 +67,6 @@ public final class Trainer implements AutoCloseable {
 
   private EndReason ended = EndReason.STOPPED;
   private TrainingProgress progress;
-
   private long previewed; // the steps in the average for a preview
   private long trailed = -1; // the steps since a moving average began
   private boolean savesPreview;
@@ -159,7 +158,6 @@ public final class Trainer implements AutoCloseable {
 
     CounterRandom random = new CounterRandom(settings.seed());
     this.progress = TrainingProgress.start(settings.descent());
-
     this.model =
         open.take(
             kind,
@@ -188,7 +186,6 @@ public final class Trainer implements AutoCloseable {
       return false;
     }
     progress = earlier.progress;
-
     best = earlier.best;
     bestScore = earlier.bestScore;
     return true;
@@ -331,7 +328,6 @@ public final class Trainer implements AutoCloseable {
     if (joint != null) {
       progress = progress.countedAs(joint.stepped(), step.applied());
     }
-
     listener.learned(step.loss(), joint == null ? rate : joint.rate(rate));
     if (!step.applied()) {
       return minibatch.targets().length;

@@ -35,6 +35,7 @@ import org.actornas.languagemodel.training.model.SgdMethod;
 import org.actornas.languagemodel.training.model.Sizing;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.tensorflow.Compilations;
+import org.actornas.tensorflow.Compile;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;
 import org.actornas.tensorflow.Precision;
@@ -54,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CompiledPathTest {
   private static final SessionSettings PLAIN = SessionSettings.singleThreaded();
   private static final SessionSettings COMPILED =
-      new SessionSettings(Device.CPU, 1, 1, Precision.FLOAT32, true);
+      new SessionSettings(Device.CPU, 1, 1, Precision.FLOAT32, Compile.ALWAYS);
   private static final int BATCH = 3;
   private static final int STEPS = 4;
   private static final int HIDDEN = 6;

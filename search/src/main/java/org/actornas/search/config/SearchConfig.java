@@ -674,6 +674,10 @@ public record SearchConfig(
       throw new IllegalStateException("TensorFlow's threads were not chosen: " + threads);
     }
     return new SessionSettings(
-        device, threads.intraOp(), threads.interOp(), precision.ofSessions(), compile.on(device));
+        device,
+        threads.intraOp(),
+        threads.interOp(),
+        precision.ofSessions(),
+        compile.within(search.budget().time()));
   }
 }

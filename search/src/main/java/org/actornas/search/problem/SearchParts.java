@@ -361,11 +361,12 @@ public final class SearchParts {
    * steps to repay the time to compile them.
    */
   public Device policyDevice() {
-
     return config.tensorFlowDevices().stream()
         .filter(
             device ->
-                device.isGpu() && config.compile().on(device) && Gpus.model(device).isPresent())
+                device.isGpu()
+                    && config.session(device).compiles()
+                    && Gpus.model(device).isPresent())
         .filter(device -> SearchProgram.settings(config, device).command().isEmpty())
         .filter(
             _ ->
@@ -473,13 +474,15 @@ public final class SearchParts {
     return java.isPresent() ? (resource, failure) -> {} : OutOfMemoryEnd.ofThisProcess();
   }
 
-  public WorkerSettings workerSettings(Device device) {
+  public WorkerSettings workerSettings() {
     SearchConfig.Recovery recovery = config.workers().recovery();
     return new WorkerSettings(
-        config.workers().leaseTimeout(),
-        recovery.retryDelay(),
-        recovery.maxRetryDelay(),
-        sharedCorpus().isPresent() && config.compile().on(device));
+        config.workers().leaseTimeout(), recovery.retryDelay(), recovery.maxRetryDelay());
+  }
+
+  /** Whether a worker on a device may compile the steps of shared weights. */
+  public boolean mayCompileOn(Device device) {
+    return sharedCorpus().isPresent() && config.session(device).compiles();
   }
 
   /** Returns a unique number for the name of an actor. */

@@ -12,6 +12,7 @@ import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.strategies.CellSpace;
 import org.actornas.strategies.proposal.SampledArchitecture;
+import org.actornas.tensorflow.Compile;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
@@ -36,7 +37,13 @@ class PolicyDevicesTest {
   void samples_and_updates_are_those_of_one_plain_thread(int threads, boolean compiles) {
     try (PolicyNetwork plain = open(SessionSettings.singleThreaded());
         PolicyNetwork other =
-            open(new SessionSettings(Device.CPU, 1, threads, Precision.FLOAT32, compiles))) {
+            open(
+                new SessionSettings(
+                    Device.CPU,
+                    1,
+                    threads,
+                    Precision.FLOAT32,
+                    compiles ? Compile.ALWAYS : Compile.NEVER))) {
       float[] advantages = {0.5f, Float.NaN, -1, 2};
       int[] remembered = {7, 7, 2, 0};
       for (int step = 0; step < advantages.length; step++) {

@@ -18,6 +18,10 @@ public record WorkerSettings(
     this(answerTimeout, retryDelay, maxRetryDelay, false);
   }
 
+  public WorkerSettings warmingUp(boolean isWanted) {
+    return new WorkerSettings(answerTimeout, retryDelay, maxRetryDelay, isWanted);
+  }
+
   Duration delayAfter(int failuresInARow) {
     Duration delay = retryDelay;
     for (int more = 1; more < failuresInARow && delay.compareTo(maxRetryDelay) < 0; more++) {

@@ -44,7 +44,6 @@ public final class DefaultProbe {
     CellShape shape = new CellShape(cell, sizes.with(cell.parts()).asLstm().projecting(96, 256));
     CounterRandom random = new CounterRandom(1);
     Streams text = corpus.streams(Split.TRAIN, BATCH);
-
     TrainingMethod method = new AdamWMethod(0.05f, 0, 0);
     try (CellModel model =
         new CellModel(shape, BATCH, Regularization.none(25, 100), method, session, random)) {
@@ -53,7 +52,6 @@ public final class DefaultProbe {
       second.arrays().values().forEach(array -> Arrays.fill(array.values(), SECOND_MOMENT));
       model.write(CellModel.Weights.CURRENT, before);
       model.writeMoments(List.of(shape.zeros(), second));
-
       double loss = model.train(text.at(POSITION, STEPS), 1, POSITION).loss();
       List<float[]> changes = changes(before, model.read(CellModel.Weights.CURRENT));
       changes.addAll(changes(shape.zeros(), model.moments().get(0)));
