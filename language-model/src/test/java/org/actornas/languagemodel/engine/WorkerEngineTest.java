@@ -26,6 +26,7 @@ import org.actornas.languagemodel.form.CellOutput;
 import org.actornas.languagemodel.form.Cells;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
+import org.actornas.languagemodel.graph.Drawn;
 import org.actornas.languagemodel.graph.MinibatchScore;
 import org.actornas.languagemodel.model.InitialWeights;
 import org.actornas.languagemodel.model.ModelSettings;
@@ -482,7 +483,7 @@ class WorkerEngineTest {
     return new WorkerEngine(
         settings,
         CORPUS,
-        new SharedModel(settings.model(), new SessionSettings(device, 1, 1), RANDOM),
+        new SharedModel(settings.model(), Drawn.uncompiled(device), RANDOM),
         progress,
         leases(CORPUS),
         Optional.empty());

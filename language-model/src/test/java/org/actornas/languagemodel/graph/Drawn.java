@@ -7,6 +7,10 @@ import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.tensorflow.Compile;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Precision;
+import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
 
 /** Cells, weights, minibatches and states of a small model, drawn from one seed. */
@@ -56,5 +60,13 @@ public final class Drawn {
       targets[i] = draws.nextInt(VOCABULARY);
     }
     return new Minibatch(steps, batch, inputs, targets);
+  }
+
+  /**
+   * The graphs of a device, as a brief run has them. {@code CompiledPathTest} has the compiled
+   * ones.
+   */
+  public static SessionSettings uncompiled(Device device) {
+    return new SessionSettings(device, 1, 1, Precision.FLOAT32, Compile.NEVER);
   }
 }

@@ -139,7 +139,7 @@ class PartsTest {
     WeightsShape all =
         Drawn.shape(NodeForm.HIGHWAY, 3, true).with(Layout.withParts().sharedParts());
     Regularization plain = Regularization.none(25, 100);
-    SessionSettings session = new SessionSettings(device, 1, 1);
+    SessionSettings session = Drawn.uncompiled(device);
     try (SharedModel shared =
             new SharedModel(
                 new ModelSettings(all, Drawn.BATCH, Drawn.STEPS, plain), session, Drawn.RANDOM);

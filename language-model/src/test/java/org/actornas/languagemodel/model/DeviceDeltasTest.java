@@ -14,7 +14,6 @@ import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.tensorflow.Device;
-import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,7 +29,7 @@ class DeviceDeltasTest {
     ModelSettings settings = new ModelSettings(SHAPE, Drawn.BATCH, Drawn.STEPS, dropout);
     List<BlockValue> base = new InitialWeights(Drawn.RANDOM, 0.5f).of(SHAPE);
     try (SharedModel model =
-        new SharedModel(settings, new SessionSettings(Device.gpu(0), 1, 1), Drawn.RANDOM)) {
+        new SharedModel(settings, Drawn.uncompiled(Device.gpu(0)), Drawn.RANDOM)) {
       for (BlockValue block : base) {
         model.write(block.name(), block.values());
         model.deltas().mark(block.name());

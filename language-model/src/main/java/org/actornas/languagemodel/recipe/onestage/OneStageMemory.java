@@ -25,6 +25,9 @@ record OneStageMemory(CellShape largest, int models, long trained, long compared
   /** The lookup reads the embeddings of so many tokens for each position. */
   private static final int LOOKED_UP = 32;
 
+  /** The scratch space of a compiled program's matrix products. */
+  private static final double WORKSPACE = GIB / 16;
+
   /** The allowance for CUDA's own memory, and for the reserve that TensorFlow leaves free. */
   private static final double OF_CUDA = 2.5 * GIB;
 
@@ -45,7 +48,8 @@ record OneStageMemory(CellShape largest, int models, long trained, long compared
     double shared = (double) new CellShape(largest.cell(), sizes, true).parameters();
     double step = weights + (double) trained * toTrain; // with the gradients
     double winner = weights * models * MODEL_COPIES + Math.max(step, (double) validated * toScore);
-    return Float.BYTES * (SHARED_COPIES * shared + Math.max(winner, (double) compared * toScore));
+    return WORKSPACE
+        + Float.BYTES * (SHARED_COPIES * shared + Math.max(winner, (double) compared * toScore));
   }
 
   /** The size of the smallest card that suffices. */

@@ -10,6 +10,7 @@ import org.actornas.languagemodel.form.ArchitectureText;
 import org.actornas.languagemodel.form.NodeForm;
 import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.graph.DeviceModel;
+import org.actornas.languagemodel.graph.Drawn;
 import org.actornas.languagemodel.model.ModelSettings;
 import org.actornas.languagemodel.ops.CellBlocks;
 import org.actornas.languagemodel.speed.CostModel;
@@ -50,7 +51,7 @@ class OneStageModelTest {
     OneStageSupernet net =
         new OneStageSupernet(
             ALL, new ModelSettings(ALL.sizes(), 4, 6, PLAIN), method, rate, TEXT, RANDOM);
-    OneStageModel model = new OneStageModel(net, new SessionSettings(device, 1, 1));
+    OneStageModel model = new OneStageModel(net, Drawn.uncompiled(device));
     model.write(net.initialValues());
     return model;
   }
@@ -69,7 +70,7 @@ class OneStageModelTest {
   void a_model_keeps_the_bound_and_goes_on_as_the_shared_weights_would(String text, Device device) {
     CellShape own = RECIPE.training().shape(model(text), NodeForm.HIGHWAY, TEXT);
     try (OneStageModel shared = open(new SgdMethod(0.5f), 1, device);
-        CellModel alone = new CellModel(own, 4, PLAIN, new SessionSettings(device, 1, 1), RANDOM)) {
+        CellModel alone = new CellModel(own, 4, PLAIN, Drawn.uncompiled(device), RANDOM)) {
       alone.write(CellModel.Weights.CURRENT, shared.weightsOf(own));
 
       shared.resume(new float[0]);
