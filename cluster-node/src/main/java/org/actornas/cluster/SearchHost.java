@@ -109,7 +109,6 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private final Partners partners;
   private final Background<Command> background;
   private final DiskCalls<Command> disk;
-  private final Receive<Command> handlers = handlers();
   private final WorkerNodes nodes;
   private final RunLogs logs;
   private final SavedQueue book;
@@ -190,76 +189,81 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private Behavior<Command> onSaved(Saved saved) throws Exception {
     disk.end(saved.end());
     for (Optional<Command> held = disk.release(); held.isPresent(); held = disk.release()) {
-      var _ = handlers.receiveMessage(held.get());
+      var _ = handle(held.get());
     }
     return this;
   }
 
   private Behavior<Command> handleOrHold(Command command) throws Exception {
-    HostProtocol message = command instanceof Received received ? received.message() : null;
-    boolean changesSearch =
-        message instanceof HostProtocol.SearchCommand
-            || message instanceof HostProtocol.Submit
-            || message instanceof HostProtocol.Remove;
+    Optional<ActorRef<Answered>> changer =
+        command instanceof Received received
+            ? changerOfSearch(received.message())
+            : Optional.empty();
+    boolean needsDisk =
+        changer.isPresent()
+            || !(command instanceof Received
+                || command instanceof Review
+                || command instanceof StatusArrived);
     Optional<String> stall = partners.disk().stallOfSearches();
-    if (stall.isPresent() && changesSearch) {
-      replyTo(Objects.requireNonNull(message))
-          .tell(new Answered(false, "nothing was changed, because " + stall.get()));
-    } else if (disk.isBusy()
-        && (message == null
-            ? !(command instanceof Review || command instanceof StatusArrived)
-            : changesSearch)) {
+    if (stall.isPresent() && changer.isPresent()) {
+      changer.get().tell(new Answered(false, "nothing was changed, because " + stall.get()));
+    } else if (disk.isBusy() && needsDisk) {
       disk.hold(command);
     } else {
-      return handlers.receiveMessage(command);
+      return handle(command);
     }
     return this;
   }
 
-  private static ActorRef<Answered> replyTo(HostProtocol change) {
-    if (change instanceof HostProtocol.Submit submit) {
-      return submit.replyTo();
-    }
-    return change instanceof HostProtocol.Remove remove
-        ? remove.replyTo()
-        : ((HostProtocol.SearchCommand) change).replyTo();
+  /** Returns who waits for the answer, if a message changes a search. */
+  private static Optional<ActorRef<Answered>> changerOfSearch(HostProtocol message) {
+    return switch (message) {
+      case HostProtocol.Submit submit -> Optional.of(submit.replyTo());
+      case HostProtocol.Remove remove -> Optional.of(remove.replyTo());
+      case HostProtocol.SearchCommand command -> Optional.of(command.replyTo());
+      case HostProtocol.Enlist _,
+          HostProtocol.StoreLog _,
+          HostProtocol.DrainNode _,
+          HostProtocol.GetOverview _,
+          HostProtocol.GetStage _ ->
+          Optional.empty();
+    };
   }
 
-  private Receive<Command> handlers() {
-    return newReceiveBuilder()
-        .onMessage(Received.class, received -> onReceived(received.message()))
-        .onMessage(Begun.class, this::onBegun)
-        .onMessage(NotBegun.class, this::onNotBegun)
-        .onMessage(Amended.class, this::onAmended)
-        .onMessage(Removed.class, this::onRemoved)
-        .onMessage(Review.class, review -> onReview())
-        .onMessage(Retry.class, this::onRetry)
-        .onMessage(Released.class, this::onReleased)
-        .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
-        .onMessage(StatusArrived.class, this::onStatusArrived)
-        .onMessage(LeaderGone.class, gone -> onLeaderGone(gone.signal()))
-        .build();
+  private Behavior<Command> handle(Command command) throws Exception {
+    return switch (command) {
+      case Received received -> onReceived(received.message());
+      case Saved saved -> onSaved(saved);
+      case Begun begun -> onBegun(begun);
+      case NotBegun failure -> onNotBegun(failure);
+      case Amended amended -> onAmended(amended);
+      case Removed removed -> onRemoved(removed);
+      case Review _ -> onReview();
+      case Retry retry -> onRetry(retry);
+      case Released released -> onReleased(released);
+      case NewsArrived arrived -> onNews(arrived.news());
+      case StatusArrived arrived -> onStatusArrived(arrived);
+      case LeaderGone gone -> onLeaderGone(gone.signal());
+    };
   }
 
   private Behavior<Command> onReceived(HostProtocol message) {
-    if (message instanceof HostProtocol.Enlist enlist) {
-      nodes.enlist(enlist);
-      saveTurns();
-    } else if (message instanceof HostProtocol.StoreLog sent) {
-      logs.store(
-          sent.node(), sent.lines(), isStored -> sent.replyTo().tell(new Answered(isStored, "")));
-    } else if (message instanceof HostProtocol.DrainNode drain) {
-      drain.replyTo().tell(nodes.drain(drain.node()));
-    } else if (message instanceof HostProtocol.GetOverview get) {
-      onGetOverview(get);
-    } else if (message instanceof HostProtocol.Submit submit) {
-      onSubmit(submit);
-    } else if (message instanceof HostProtocol.Remove remove) {
-      onRemove(remove);
-    } else if (message instanceof HostProtocol.GetStage get) {
-      onGetStage(get);
-    } else if (message instanceof HostProtocol.SearchCommand command) {
-      onCommand(command);
+    switch (message) {
+      case HostProtocol.Enlist enlist -> {
+        nodes.enlist(enlist);
+        saveTurns();
+      }
+      case HostProtocol.StoreLog sent ->
+          logs.store(
+              sent.node(),
+              sent.lines(),
+              isStored -> sent.replyTo().tell(new Answered(isStored, "")));
+      case HostProtocol.DrainNode drain -> drain.replyTo().tell(nodes.drain(drain.node()));
+      case HostProtocol.GetOverview get -> onGetOverview(get);
+      case HostProtocol.Submit submit -> onSubmit(submit);
+      case HostProtocol.Remove remove -> onRemove(remove);
+      case HostProtocol.GetStage get -> onGetStage(get);
+      case HostProtocol.SearchCommand command -> onCommand(command);
     }
     return this;
   }
@@ -503,22 +507,21 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       return this;
     }
     LedSearch search = led.get();
-    if (news instanceof SearchLeader.Offered offered) {
-      core.onOffered(search, offered.search());
-      noteCommand(search);
-      act();
-      LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
-    } else if (news instanceof SearchLeader.Advanced) {
-      search.onEpoch();
-    } else if (news instanceof SearchLeader.Suspending) {
-      search.work().ifPresent(work -> nodes.keepTrials(work.session()));
-    } else if (news instanceof SearchLeader.Paused paused) {
-      search.onPaused(paused.standing());
-    } else if (news instanceof SearchLeader.Over) {
-      core.onOver(
-          search, search.work().map(work -> nodes.devices(work.session())).orElse(List.of()));
-    } else if (news instanceof SearchLeader.Ended ended) {
-      onEnded(search, ended);
+    switch (news) {
+      case SearchLeader.Offered offered -> {
+        core.onOffered(search, offered.search());
+        noteCommand(search);
+        act();
+        LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
+      }
+      case SearchLeader.Advanced _ -> search.onEpoch();
+      case SearchLeader.Suspending _ ->
+          search.work().ifPresent(work -> nodes.keepTrials(work.session()));
+      case SearchLeader.Paused paused -> search.onPaused(paused.standing());
+      case SearchLeader.Over _ ->
+          core.onOver(
+              search, search.work().map(work -> nodes.devices(work.session())).orElse(List.of()));
+      case SearchLeader.Ended ended -> onEnded(search, ended);
     }
     return act();
   }
@@ -562,27 +565,25 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     actions.addAll(core.actions());
     while (!disk.isBusy() && !actions.isEmpty()) {
       SearchHostCore.Action action = actions.removeFirst();
-      if (action instanceof SearchHostCore.Lead lead) {
-        disk.run(
-            book.fence()::require,
-            failure -> {
-              requireHost(failure);
-              lead(lead.search());
-              act();
-            });
-      } else if (action instanceof SearchHostCore.TellLeader tell) {
-        leaderOf(tell.run()).tell(tell.command());
-      } else if (action instanceof SearchHostCore.Preempt preempt) {
-        release(leaderOf(preempt.run()));
-      } else if (action instanceof SearchHostCore.StopLeader stop) {
-        getContext().stop(leaderOf(stop.run()));
-        leaders.remove(stop.run());
-      } else if (action instanceof SearchHostCore.DivideNodes) {
-        searches.divide(nodes);
-      } else if (action instanceof SearchHostCore.RetryLater later) {
-        timers.startSingleTimer(new Retry(later.run()), later.delay());
-      } else if (action instanceof SearchHostCore.CancelRetry cancel) {
-        timers.cancel(new Retry(cancel.run()));
+      switch (action) {
+        case SearchHostCore.Lead lead ->
+            disk.run(
+                book.fence()::require,
+                failure -> {
+                  requireHost(failure);
+                  lead(lead.search());
+                  act();
+                });
+        case SearchHostCore.TellLeader tell -> leaderOf(tell.run()).tell(tell.command());
+        case SearchHostCore.Preempt preempt -> release(leaderOf(preempt.run()));
+        case SearchHostCore.StopLeader stop -> {
+          getContext().stop(leaderOf(stop.run()));
+          leaders.remove(stop.run());
+        }
+        case SearchHostCore.DivideNodes _ -> searches.divide(nodes);
+        case SearchHostCore.RetryLater later ->
+            timers.startSingleTimer(new Retry(later.run()), later.delay());
+        case SearchHostCore.CancelRetry cancel -> timers.cancel(new Retry(cancel.run()));
       }
     }
     saveTurns();

@@ -164,16 +164,22 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Open.class, this::onOpen)
-        .onMessage(Forward.class, forward -> act(core.onForward(forward.message())))
-        .onMessage(HandOver.class, request -> act(core.onHandOver(request)))
-        .onMessage(Suspend.class, this::onSuspend)
-        .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
-        .onMessage(Finish.class, finish -> act(core.onNodesLeft(finish.devices())))
+        .onAnyMessage(this::onCommand)
         .onSignal(ChildFailed.class, SearchLeader::onChildFailed)
         .onSignal(Terminated.class, SearchLeader::onChildEnded)
         .onSignal(PostStop.class, signal -> onPostStop())
         .build();
+  }
+
+  private Behavior<Command> onCommand(Command command) throws Exception {
+    return switch (command) {
+      case Open open -> onOpen(open);
+      case Forward forward -> act(core.onForward(forward.message()));
+      case HandOver request -> act(core.onHandOver(request));
+      case Suspend request -> onSuspend(request);
+      case NewsArrived arrived -> onNews(arrived.news());
+      case Finish finish -> act(core.onNodesLeft(finish.devices()));
+    };
   }
 
   private Behavior<Command> onOpen(Open open) throws SearchFailedException, IOException {
@@ -261,19 +267,21 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   }
 
   private Behavior<Command> onNews(Controller.News news) throws SearchFailedException {
-    if (news instanceof Controller.EpochFinished) {
-      host.tell(new Advanced(getContext().getSelf()));
-    } else if (news instanceof Controller.Ended end) {
-      core.onOver(end);
-      host.tell(new Over(getContext().getSelf()));
-    } else if (news instanceof Controller.Saved) {
-      act(core.onSaved());
-    } else if (news instanceof Controller.Paused paused) {
-      host.tell(new Paused(getContext().getSelf(), paused.status().standing()));
-      if (isSuspending) {
-        leaveClaims(running.orElseThrow().ready(), paused.status().workers());
+    switch (news) {
+      case Controller.EpochFinished _ -> host.tell(new Advanced(getContext().getSelf()));
+      case Controller.Ended end -> {
+        core.onOver(end);
+        host.tell(new Over(getContext().getSelf()));
       }
-      act(core.onPaused());
+      case Controller.Saved _ -> act(core.onSaved());
+      case Controller.Paused paused -> {
+        host.tell(new Paused(getContext().getSelf(), paused.status().standing()));
+        if (isSuspending) {
+          leaveClaims(running.orElseThrow().ready(), paused.status().workers());
+        }
+        act(core.onPaused());
+      }
+      case Controller.Evaluated _ -> {}
     }
     return this;
   }
@@ -281,14 +289,15 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private Behavior<Command> act(List<SearchLeaderCore.Action> actions)
       throws SearchFailedException {
     for (SearchLeaderCore.Action action : actions) {
-      if (action instanceof SearchLeaderCore.TellController tell) {
-        running.orElseThrow().controller().tell(tell.message());
-      } else if (action instanceof SearchLeaderCore.Confirm confirm) {
-        confirm.request().replyTo().tell(Done.getInstance());
-      } else if (action instanceof SearchLeaderCore.WriteFiles files) {
-        write(running.orElseThrow(), files.end(), files.devices());
-      } else if (action instanceof SearchLeaderCore.ReportFailure failure) {
-        host.tell(new Ended(getContext().getSelf(), SearchStage.FAILED, failure.reason()));
+      switch (action) {
+        case SearchLeaderCore.TellController tell ->
+            running.orElseThrow().controller().tell(tell.message());
+        case SearchLeaderCore.Confirm confirm ->
+            confirm.request().replyTo().tell(Done.getInstance());
+        case SearchLeaderCore.WriteFiles files ->
+            write(running.orElseThrow(), files.end(), files.devices());
+        case SearchLeaderCore.ReportFailure failure ->
+            host.tell(new Ended(getContext().getSelf(), SearchStage.FAILED, failure.reason()));
       }
     }
     return this;

@@ -243,34 +243,35 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   }
 
   private void onReceived(ControllerProtocol message) {
-    if (message instanceof RequestWork request) {
-      core.onRequest(request.worker(), request.currentLease(), request.replyTo(), now());
-    } else if (message instanceof WithdrawRequest withdrawal) {
-      core.onWithdraw(withdrawal.workerId(), withdrawal.currentLease(), withdrawal.replyTo());
-    } else if (message instanceof RenewLease renewal) {
-      core.onRenew(renewal.lease(), renewal.workerId(), renewal.replyTo(), now());
-    } else if (message instanceof ReachedRung reached) {
-      core.onRung(
-          reached.lease(), reached.workerId(), reached.rung(), reached.report(), reached.replyTo());
-    } else if (message instanceof ControllerProtocol.StepsTaken steps) {
-      core.onSteps(steps.lease(), steps.workerId(), steps.tally(), steps.replyTo(), now());
-    } else if (message instanceof WorkDone done) {
-      core.onDone(done, now());
-    } else if (message instanceof WorkFailed failed) {
-      core.onFailed(failed.lease(), failed.workerId(), failed.reason(), failed.lost(), now());
-    } else if (message instanceof GetStatus question) {
-      question.replyTo().tell(core.status(now()));
-    } else if (message instanceof StopSearch stop) {
-      core.onStop(stop.reason(), now());
-      timers.startTimerWithFixedDelay(new EndDraw(), DRAW_AFTER_STOP);
-    } else if (message instanceof PauseSearch) {
-      core.onPause(now());
-    } else if (message instanceof ContinueSearch) {
-      core.onContinue(now());
-    } else if (message instanceof ControllerProtocol.ExpectNodes expected) {
-      core.onExpected(expected.nodes(), expected.workers(), now());
-    } else if (message instanceof ControllerProtocol.ReserveTasks reserved) {
-      core.onReserved(reserved.claims(), now());
+    switch (message) {
+      case RequestWork request ->
+          core.onRequest(request.worker(), request.currentLease(), request.replyTo(), now());
+      case WithdrawRequest withdrawal ->
+          core.onWithdraw(withdrawal.workerId(), withdrawal.currentLease(), withdrawal.replyTo());
+      case RenewLease renewal ->
+          core.onRenew(renewal.lease(), renewal.workerId(), renewal.replyTo(), now());
+      case ReachedRung reached ->
+          core.onRung(
+              reached.lease(),
+              reached.workerId(),
+              reached.rung(),
+              reached.report(),
+              reached.replyTo());
+      case ControllerProtocol.StepsTaken steps ->
+          core.onSteps(steps.lease(), steps.workerId(), steps.tally(), steps.replyTo(), now());
+      case WorkDone done -> core.onDone(done, now());
+      case WorkFailed failed ->
+          core.onFailed(failed.lease(), failed.workerId(), failed.reason(), failed.lost(), now());
+      case GetStatus question -> question.replyTo().tell(core.status(now()));
+      case StopSearch stop -> {
+        core.onStop(stop.reason(), now());
+        timers.startTimerWithFixedDelay(new EndDraw(), DRAW_AFTER_STOP);
+      }
+      case PauseSearch _ -> core.onPause(now());
+      case ContinueSearch _ -> core.onContinue(now());
+      case ControllerProtocol.ExpectNodes expected ->
+          core.onExpected(expected.nodes(), expected.workers(), now());
+      case ControllerProtocol.ReserveTasks reserved -> core.onReserved(reserved.claims(), now());
     }
   }
 

@@ -29,12 +29,18 @@ final class StrategyRequests<W> {
   /** Opens a request. Returns the action that sends it. */
   ControllerAction<W> open(Next next, SearchSchedule schedule) {
     open = Optional.of(next);
-    if (next instanceof Next.Sample sample) {
-      return new ControllerAction.Draw<>(sample, schedule.loop().guidance(sample));
-    } else if (next instanceof Next.Preparation preparation) {
-      return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
-    }
-    Next.Update update = (Next.Update) next;
+    return switch (next) {
+      case Next.Sample sample ->
+          new ControllerAction.Draw<>(sample, schedule.loop().guidance(sample));
+      case Next.Preparation preparation ->
+          new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
+      case Next.Update update -> firstStepOf(update);
+      case Next.Wait _, Next.EndEpoch _, Next.Finish _ ->
+          throw new IllegalArgumentException("no request to the strategy: " + next);
+    };
+  }
+
+  private ControllerAction<W> firstStepOf(Next.Update update) {
     if (update.remembered() == 0) {
       return new ControllerAction.Learn<>(update.results(), List.of());
     }

@@ -185,16 +185,17 @@ public interface Engine extends AutoCloseable {
 
   /** Does any work other than shared training. */
   default Outcome.Evaluated assess(Work work, long weightsVersion, Listener listener) {
-    if (work instanceof Work.Evaluate evaluate) {
-      return evaluate(evaluate, weightsVersion, listener);
-    }
-    if (work instanceof Work.Score score) {
-      return score(score, weightsVersion, listener);
-    }
-    Work.TrainModel training = (Work.TrainModel) work;
-    Outcome.Evaluated done = trainModel(training, listener);
-    // without a report, an assistant's result can never count as that of its task
-    return training.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
+    return switch (work) {
+      case Work.Evaluate evaluate -> evaluate(evaluate, weightsVersion, listener);
+      case Work.Score score -> score(score, weightsVersion, listener);
+      case Work.TrainModel training -> {
+        Outcome.Evaluated done = trainModel(training, listener);
+        // without a report, an assistant's result can never count as that of its task
+        yield training.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
+      }
+      case Work.TrainShared _ ->
+          throw new IllegalArgumentException("shared training has no report");
+    };
   }
 
   /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */

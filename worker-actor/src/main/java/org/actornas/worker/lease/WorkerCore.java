@@ -184,7 +184,7 @@ public final class WorkerCore {
       }
       case WorkerRejected rejected ->
           actions.add(new WorkerAction.End(Optional.of(rejected.reason())));
-      default -> end();
+      case WorkerProtocol.SearchEnded _ -> end();
     }
   }
 
@@ -396,28 +396,31 @@ public final class WorkerCore {
   }
 
   private void onAnswer(LeasedTask task, Answer answer) {
-    if (answer instanceof Pulled pulled) {
-      compute(task, pulled);
-    } else if (answer instanceof Pushed pushed) {
-      replica.advance(task.training.orElseThrow(), pushed.versions());
-      task.training = Optional.empty(); // frees the deltas while the worker waits for a lease
-      done(task, pushed.outcome().withoutCarry());
-    } else if (answer instanceof Averaged averaged) {
-      task.stage = Stage.COMPUTING;
-      task.meet = () -> {};
-      List<BlockDelta> mean = new ArrayList<>(averaged.mean());
-      if (mean.remove(LAST_MEETING)) {
-        task.endsEarly = true;
+    switch (answer) {
+      case Pulled pulled -> compute(task, pulled);
+      case Pushed pushed -> {
+        replica.advance(task.training.orElseThrow(), pushed.versions());
+        task.training = Optional.empty(); // frees the deltas while the worker waits for a lease
+        done(task, pushed.outcome().withoutCarry());
       }
-      actions.add(new WorkerAction.Resume(mean));
-    } else if (answer instanceof Unseeded) {
-      task.stage = Stage.SEEDING;
-      actions.add(new WorkerAction.Initialize(task));
-    } else if (answer instanceof Seeded) {
-      pull(task);
-    } else if (answer instanceof Rejected rejected) {
-      boolean isLost = task.stage == Stage.MEETING;
-      fail(task, "the store of weights rejects the request: " + rejected.reason(), null, isLost);
+      case Averaged averaged -> {
+        task.stage = Stage.COMPUTING;
+        task.meet = () -> {};
+        List<BlockDelta> mean = new ArrayList<>(averaged.mean());
+        if (mean.remove(LAST_MEETING)) {
+          task.endsEarly = true;
+        }
+        actions.add(new WorkerAction.Resume(mean));
+      }
+      case Unseeded _ -> {
+        task.stage = Stage.SEEDING;
+        actions.add(new WorkerAction.Initialize(task));
+      }
+      case Seeded _ -> pull(task);
+      case Rejected rejected -> {
+        boolean isLost = task.stage == Stage.MEETING;
+        fail(task, "the store of weights rejects the request: " + rejected.reason(), null, isLost);
+      }
     }
   }
 
