@@ -67,6 +67,15 @@ class ImportTest(unittest.TestCase):
         script = "import actornas; print(actornas.nn.LayerChoice.__name__, hasattr(actornas, 'nm'))"
         self.assertEqual(python("-c", script).stdout, "LayerChoice False\n")
 
+    def test_a_trial_imports_no_search(self):
+        script = "import actornas, sys; actornas.report; print(*sys.modules)"
+        parts = {name.split(".")[1] for name in python("-c", script).stdout.split() if name.startswith("actornas.")}
+        self.assertEqual(parts, {"_runtime", "_version"})
+
+    def test_each_public_name_is_listed_before_its_import(self):
+        script = "import actornas; print(set(actornas.__all__) - set(dir(actornas)))"
+        self.assertEqual(python("-c", script).stdout, "set()\n")
+
     def test_the_command_of_shrink_runs_from_an_archive(self):
         with tempfile.TemporaryDirectory() as folder:
             jar = shutil.make_archive(f"{folder}/programs", "zip", PACKAGE.parents[1], "python/actornas")
