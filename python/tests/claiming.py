@@ -1,6 +1,7 @@
 """Loads the test files of NAS_TEST_PATTERN, and runs those that no other runner has claimed in NAS_TEST_CLAIMS."""
 
 import os
+import time
 import unittest
 from pathlib import Path
 
@@ -20,7 +21,19 @@ class Claimed(unittest.TestSuite):
             self._claim.mkdir()
         except FileExistsError:
             return result
-        return super().run(result, debug)
+        began, earlier = time.monotonic(), len(result.collectedDurations)
+        super().run(result, debug)
+        record(result.collectedDurations[earlier:], time.monotonic() - began)
+        return result
+
+
+def record(durations, seconds):
+    """Appends the times of a file's tests to NAS_TEST_TIMES. The rest of its time went into fixtures."""
+    times = [(taken, test.partition("(")[2].rstrip(")")) for test, taken in durations]
+    if times:
+        times.append((seconds - sum(taken for taken, _ in times), times[0][1].partition(".")[0] + " (fixtures)"))
+    with Path(os.environ.get("NAS_TEST_TIMES", os.devnull)).open("a", encoding="utf-8") as file:
+        file.writelines(f"{taken:.1f}\t{test}\n" for taken, test in times)
 
 
 def chosen(suite):
