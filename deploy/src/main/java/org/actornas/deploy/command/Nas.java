@@ -106,6 +106,8 @@ public final class Nas {
     String first = arguments.length == 0 ? "" : arguments[0];
     if (first.equals(RecordsCommand.NAME)) {
       commands.put(first, RecordsCommand::new);
+    } else if (first.equals(RehearsalCommand.NAME)) {
+      commands.put(first, () -> new RehearsalCommand(words -> execute(runner, out, err, words)));
     }
     if (VERSION.contains(first)) {
       commands.clear();

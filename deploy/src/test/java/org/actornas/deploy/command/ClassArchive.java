@@ -24,7 +24,7 @@ import org.actornas.checkpoint.Disk;
 final class ClassArchive {
   private static final Path FOLDER = Path.of("target", "class-archive").toAbsolutePath();
   private static final Path JAR = FOLDER.resolve("all.jar");
-  private static final Path ARCHIVE = FOLDER.resolve("classes.jsa");
+  private static final Path ARCHIVE = FOLDER.resolve("classes.aot");
 
   static {
     try (FileChannel file =
@@ -57,7 +57,7 @@ final class ClassArchive {
   /** The options that use the archive. A JVM that it does not suit ignores it in silence. */
   static List<String> options() {
     return Files.exists(ARCHIVE)
-        ? List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds=off", "-Xlog:cds+dynamic=off")
+        ? List.of("-XX:AOTCache=" + ARCHIVE, "-Xlog:aot*=off,cds*=off")
         : List.of();
   }
 
@@ -102,17 +102,18 @@ final class ClassArchive {
    * Leaves no archive if the search fails. The tests then run without one, and report the fault.
    */
   private static void writeArchive() throws IOException {
-    Path written = FOLDER.resolve("new.jsa");
+    Path written = FOLDER.resolve("new.aot");
     List<String> command =
-        SmallSearch.program(List.of("-XX:ArchiveClassesAtExit=" + written), JAR.toString());
-    command.addAll(SmallSearch.arguments(FOLDER, "run", "--epochs=1"));
+        SmallSearch.program(List.of("-XX:AOTCacheOutput=" + written), JAR.toString());
+    command.add(RehearsalCommand.NAME);
     Process search =
         new ProcessBuilder(command)
+            .directory(FOLDER.toFile())
             .redirectErrorStream(true)
             .redirectOutput(FOLDER.resolve("output.txt").toFile())
             .start();
     try {
-      if (search.onExit().orTimeout(3, TimeUnit.MINUTES).join().exitValue() == 0
+      if (search.onExit().orTimeout(10, TimeUnit.MINUTES).join().exitValue() == 0
           && Files.exists(written)) {
         Files.move(written, ARCHIVE);
       }

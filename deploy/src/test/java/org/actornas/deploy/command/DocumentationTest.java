@@ -382,11 +382,9 @@ class DocumentationTest {
     environment.put(
         "NAS_JAVA_OPTS",
         // the JVM finds the small presets first
-        "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=%s %s"
-            .formatted(
-                folder.resolve("conf"),
-                folder.resolve("lib/classes.jsa"),
-                String.join(" ", ChildJvm.OPTIONS)));
+        "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s"
+            .formatted(folder.resolve("conf"), String.join(" ", ChildJvm.OPTIONS)));
+
     environment.put("NAS_HOME", folder.toString());
     environment.put("PYTHONPATH", folder.resolve("python").toString());
     environment.put("PYTHONDONTWRITEBYTECODE", "1");

@@ -27,7 +27,7 @@ public final class StartScript {
     link(
         certs.resolve("all.jar"),
         ChildJvm.certsLibraries().map(jar -> jar.toUri().toString()).toList());
-    Files.createSymbolicLink(folder.resolve("lib/classes.jsa"), ClassArchive.archive());
+    Files.createSymbolicLink(folder.resolve("lib/classes.aot"), ClassArchive.archive());
     return new StartScript(script);
   }
 
