@@ -19,10 +19,13 @@ import org.actornas.languagemodel.fit.OpenKeys;
 import org.actornas.languagemodel.form.CellOutput;
 import org.actornas.languagemodel.form.Cells;
 import org.actornas.languagemodel.form.NodeForm;
+import org.actornas.languagemodel.form.Parts;
+import org.actornas.languagemodel.form.RecurrentCell;
 import org.actornas.languagemodel.recipe.Recipe;
 import org.actornas.languagemodel.speed.CostModel;
 import org.actornas.languagemodel.training.TrainingSettings;
 import org.actornas.languagemodel.training.model.AdamWMethod;
+import org.actornas.languagemodel.training.model.CellShape;
 import org.actornas.languagemodel.training.model.LstmSize;
 import org.actornas.languagemodel.training.model.Sizing;
 import org.actornas.runs.SearchFailedException;
@@ -140,6 +143,18 @@ class TextFitTest {
   }
 
   @Test
+  void a_run_that_is_too_short_to_compile_is_sized_for_a_slower_gpu() {
+    CellShape model =
+        USUAL
+            .with(new Sizing.Given(8, 16))
+            .shape(RecurrentCell.lstm(Parts.NONE), NodeForm.HIGHWAY, 100);
+    TrainingSettings.Sizes minibatch = USUAL.sizes();
+
+    assertThat(CostModel.GPU.tokensPerSecond(model, minibatch, Duration.ofSeconds(59)))
+        .isLessThan(CostModel.GPU.tokensPerSecond(model, minibatch, Duration.ofSeconds(60)) / 2);
+  }
+
+  @Test
   void a_key_that_the_user_has_set_gets_no_value_and_the_others_follow_it()
       throws SearchFailedException {
     OpenKeys open =
@@ -205,8 +220,8 @@ class TextFitTest {
     RecurrentProblem problem = oneStage(CostModel.GPU, 3600);
 
     TextFit ample = onCards(problem, ALL, 16_000, 16_000);
-    TextFit tight = onCards(problem, ALL, 16_000, 2744);
-    TextFit tiny = onCards(problem, ALL, 16_000, 2632);
+    TextFit tight = onCards(problem, ALL, 16_000, 2834);
+    TextFit tiny = onCards(problem, ALL, 16_000, 2722);
 
     assertThat(ample.values()).containsEntry(TRAINING + "batch-size", 64);
     assertThat(tight.values()).doesNotContainKey(TRAINING + "batch-size");
@@ -214,7 +229,7 @@ class TextFitTest {
         .isEqualTo(value(ample, "hidden-size"))
         .isGreaterThan(value(tiny, "hidden-size"));
     assertThat(String.join("\n", FitLines.of(tiny, problem, problem).lines()))
-        .contains("has 2.6 GiB per worker, which limits the model")
+        .contains("has 2.7 GiB per worker, which limits the model")
         .doesNotContain("warning");
   }
 

@@ -1,10 +1,12 @@
 package org.actornas.languagemodel.speed;
 
+import java.time.Duration;
 import org.actornas.languagemodel.cell.PartModel;
 import org.actornas.languagemodel.cell.WeightsShape;
 import org.actornas.languagemodel.form.Parts;
 import org.actornas.languagemodel.training.TrainingSettings;
 import org.actornas.languagemodel.training.model.CellShape;
+import org.actornas.tensorflow.Compile;
 
 /**
  * The speed of a usual device. It is assumed and not measured, so that a command chooses the same
@@ -34,6 +36,9 @@ public enum CostModel {
   /** The kernels of the plain LSTM for each time step, once it is compiled. */
   private static final double LAUNCHES_OF_LSTM = 16.5;
 
+  /** A step that is not compiled has so many times the kernels. */
+  private static final double UNCOMPILED = 2.4;
+
   /** How many cores compute as fast. */
   private final double cores;
 
@@ -49,6 +54,10 @@ public enum CostModel {
   }
 
   public double of(CellShape model, TrainingSettings.Sizes minibatch) {
+    return of(model, minibatch, SECONDS_OF_LAUNCH);
+  }
+
+  private double of(CellShape model, TrainingSettings.Sizes minibatch, double secondsOfLaunch) {
     WeightsShape sizes = model.sizes();
     double work =
         model.parameters()
@@ -59,13 +68,19 @@ public enum CostModel {
         ? work
         : work / cores
             + launches(model, minibatch.steps())
-                * SECONDS_OF_LAUNCH
+                * secondsOfLaunch
                 * PER_SECOND
                 / minibatch.tokens();
   }
 
   public double tokensPerSecond(CellShape model, TrainingSettings.Sizes minibatch) {
     return PER_SECOND / of(model, minibatch);
+  }
+
+  /** The speed in a run with some time, which may be too short to compile. */
+  public double tokensPerSecond(CellShape model, TrainingSettings.Sizes minibatch, Duration time) {
+    boolean isCompiled = Compile.AUTO.within(time) != Compile.NEVER;
+    return PER_SECOND / of(model, minibatch, SECONDS_OF_LAUNCH * (isCompiled ? 1 : UNCOMPILED));
   }
 
   /**

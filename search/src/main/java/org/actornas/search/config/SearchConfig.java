@@ -674,10 +674,11 @@ public record SearchConfig(
       throw new IllegalStateException("TensorFlow's threads were not chosen: " + threads);
     }
     return new SessionSettings(
-        device,
-        threads.intraOp(),
-        threads.interOp(),
-        precision.ofSessions(),
-        compile.within(search.budget().time()));
+        device, threads.intraOp(), threads.interOp(), precision.ofSessions(), compileInTime());
+  }
+
+  /** Where this search compiles, given its time. */
+  public Compile compileInTime() {
+    return compile.within(search.budget().time());
   }
 }

@@ -44,7 +44,9 @@ import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.Runs;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.worker.engine.Problem;
 import org.slf4j.Logger;
@@ -318,6 +320,11 @@ public final class FinishedRun {
             nas.search.epochs = %d
             """
                 .formatted(epochs));
+    SearchConfig config = parts.config();
+    if (config.compileInTime() != config.compile()
+        && config.tensorFlowDevices().stream().anyMatch(Device::isGpu)) {
+      text.append("nas.tensorflow.compile = never\n");
+    }
     finals.ifPresent(
         plan -> {
           text.append("nas.finals.candidates = " + plan.finalists() + "\nnas.finals.rounds = [\n");

@@ -106,7 +106,7 @@ public final class SearchProgram {
         "nas.tensorflow.inter-op-threads",
         Integer.toString(Math.min(most, config.threads().interOp())));
     keys.put("nas.tensorflow.gpu-math", Labelled.labelOf(config.gpuMath()));
-    keys.put("nas.tensorflow.compile", Labelled.labelOf(config.compile()));
+    keys.put("nas.tensorflow.compile", Labelled.labelOf(config.compileInTime()));
     keys.put(PrecisionChoice.KEY, Labelled.labelOf(config.precision()));
     keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
     return command;

@@ -228,7 +228,7 @@ final class OneStageFit {
   }
 
   double tokensPerSecond(CellShape model) {
-    return recipe.device().tokensPerSecond(model, minibatch);
+    return recipe.device().tokensPerSecond(model, minibatch, request.time());
   }
 
   /** Returns the default model with the widths that suit the search. */
