@@ -81,8 +81,15 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>nas-archived</include>
+                  </includes>
+                </fileset>
+                <fileset>
                   <directory>${project.build.directory}/actor-nas/lib</directory>
                   <includes>
+                    <include>classes.*</include>
                     <include>tensorflow-core-native-*-*.jar</include>
                     <include>checkpoint-?.*.jar</include>
                     <include>protocol-?.*.jar</include>

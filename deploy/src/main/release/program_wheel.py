@@ -116,7 +116,7 @@ def _files(distribution: Path) -> Iterator[tuple[str, Path]]:
     """Yields the files with their paths in the wheel. An archive of classes suits only the Java that wrote it."""
     for file in sorted(distribution.rglob("*")):
         path = file.relative_to(distribution)
-        if not file.is_file() or file.suffix in (".jsa", ".pyc"):
+        if not file.is_file() or file.suffix in (".aot", ".pyc"):
             continue
         if path.is_relative_to("python/actornas"):
             yield str(path.relative_to("python")), file

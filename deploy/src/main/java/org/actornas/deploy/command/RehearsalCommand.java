@@ -3,6 +3,7 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
@@ -45,12 +46,13 @@ final class RehearsalCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Files.writeString(Path.of("program.conf"), SEARCH_OF_PROGRAM);
+    Files.writeString(Path.of("program.conf"), SEARCH_OF_PROGRAM, StandardOpenOption.CREATE_NEW);
     Files.writeString(
         Path.of("text.txt"),
         IntStream.range(0, 1000)
             .mapToObj(number -> "The square of %d is %d.%n".formatted(number, number * number))
-            .collect(Collectors.joining()));
+            .collect(Collectors.joining()),
+        StandardOpenOption.CREATE_NEW);
     for (String command : COMMANDS) {
       int code = nas.applyAsInt(command.split(" "));
       if (code != 0) {

@@ -29,6 +29,11 @@ class StartScriptTest {
   }
 
   @Test
+  void an_option_that_excludes_the_cache_of_classes_wins() throws Exception {
+    assertThat(run("-Xshare:off", 0, List.of("--version"))).startsWith("nas ");
+  }
+
+  @Test
   void tuning_a_script_unpacks_nothing() throws Exception {
     Path cache = folder.resolve("cache");
     Path config =
