@@ -71,12 +71,22 @@ class PrecisionChoiceTest {
   }
 
   @Test
-  void the_preset_paper_has_bfloat16_only_by_the_key() throws Exception {
+  void the_preset_paper_takes_bfloat16_on_a_gpu_that_suits_it() throws Exception {
+    SearchConfig paper = new ConfigSources().preset("paper").resolve().settings();
+
+    assertThat(
+            paper
+                .precision()
+                .chosen(paper.trainedHidden(), List.of(Device.gpu(0)), paper.gpuMath(), _ -> true))
+        .isEqualTo(PrecisionChoice.BFLOAT16);
+  }
+
+  @Test
+  void bfloat16_by_the_key_gets_a_note_without_matrix_units() throws Exception {
     ResolvedConfig plain = new ConfigSources().preset("paper").resolve();
     ResolvedConfig mixed =
         new ConfigSources().preset("paper").assignment("tensorflow.precision=bfloat16").resolve();
 
-    assertThat(plain.settings().precision()).isEqualTo(PrecisionChoice.FLOAT32);
     assertThat(mixed.on(2).settings().session(Device.CPU).precision())
         .isEqualTo(Precision.BFLOAT16);
     assertThat(SettingNotes.withoutMatrixUnits(plain.settings(), any -> false)).isEmpty();
