@@ -65,7 +65,7 @@ class ManualTest {
   }
 
   @Test
-  void the_manual_has_at_most_68000_words() throws IOException {
+  void the_manual_has_at_most_65000_words() throws IOException {
     long words = 0;
     for (Path page : Manual.pages(ROOT)) {
       words += page.startsWith(DOCS) ? WORD.matcher(Files.readString(page)).results().count() : 0;
