@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import json
 import os
 import re
 import sys
@@ -167,8 +168,8 @@ def search(
     calls = functools.partial(Calls, objective, keys, declared) if callable(objective) else None
 
     def search_in(folder: Path) -> Trials:
-        raised = run(calls, keys, runs, folder, quiet, own)
-        return require_feasible(concluded(load(folder), declared, raised))
+        trials, raised = run(calls, keys, runs, folder, quiet, own)
+        return require_feasible(concluded(trials, declared, raised))
 
     try:
         with known.in_use():
@@ -216,7 +217,7 @@ def run(
     strategy: object = None,
     shows_status: bool = False,
     apart: bool = False,
-) -> NasWarnings:
+) -> tuple[Trials, NasWarnings]:
     """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own.
 
     With `shows_status`, a quiet search still shows how far it is. With `apart`, even one worker gets a process.
@@ -247,7 +248,9 @@ def run(
             variables |= proposer.variables
         raised = NasWarnings(folder / "logs/local.jsonl")
         hides_log = quiet or (keys.get("evaluation.kind") == "command" and in_notebook())
-        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, hides_log, raised)
+        shown = scratch / "trials.json"  # saves a start of Java
+        arguments = ["run", which, f"--config={file}", f"--trials-file={shown}"]
+        nas = NasProcess(arguments, variables, scratch, hides_log, raised)
         stack.callback(nas.close)
         if proposer:
             proposer.start(nas)
@@ -272,7 +275,7 @@ def run(
         if quiet:
             for text in notes.tracebacks:
                 warn(text)
-    return raised
+        return Trials(json.loads(shown.read_bytes())) if shown.exists() else load(folder), raised
 
 
 def _stem(objective: object, known: inputs.Inputs, keys: Mapping[str, object]) -> str:

@@ -20,6 +20,7 @@ from .._supernet.recipe import Choices
 
 Entry = Mapping[str, Any]
 _ROUNDING = 1e-5
+_OTHER_KEYS = {"evaluation.kind": "supernet", "evaluation.command": ["sh"], "search.trial-minibatches": 1}
 
 
 class Decisions:
@@ -27,7 +28,7 @@ class Decisions:
 
     def __init__(self, entries: Any) -> None:
         with ThreadPoolExecutor(1) as pool:
-            validated = pool.submit(_validate, entries)
+            validated = pool.submit(_validate, configuration.hocon({**_OTHER_KEYS, "search-space.decisions": entries}))
             importlib.import_module("torch._dynamo")  # each optimizer needs it, and it takes as long as nas
         validated.result()
         self.entries: list[Entry] = json.loads(configuration.as_json(entries))
@@ -92,11 +93,11 @@ class Decisions:
         return {name: value for name in self._by_name for value in values(name)}
 
 
-def _validate(entries: Any) -> None:
-    keys = {"evaluation.kind": "supernet", "evaluation.command": ["sh"], "search.trial-minibatches": 1}
+@functools.cache
+def _validate(hocon: str) -> None:
     with tempfile.TemporaryDirectory(prefix="actornas-") as folder:
         file = Path(folder, "search.conf")
-        file.write_text(configuration.hocon({**keys, "search-space.decisions": entries}), encoding="utf-8")
+        file.write_text(hocon, encoding="utf-8")
         try:
             checked(call("validate", f"--config={file}"))
         except ConfigurationError as error:

@@ -18,7 +18,7 @@ from .. import _search
 from .._client import inputs, submitting
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.nas_warnings import NasWarnings
-from .._client.results import Trials, load
+from .._client.results import Trials
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
@@ -113,13 +113,15 @@ class Launch:
         try:
             # This process sees all GPUs, and the user's own .cuda() would take the first.
             apart = _search.further_gpu(keys) is not None
-            self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet, apart=apart)
+            trials, self._raised = _search.run(
+                calls, keys, runs, folder, quiet=True, shows_status=not self._quiet, apart=apart
+            )
         except KeyboardInterrupt:
             self.say(
                 f"To continue, repeat the call of {self._kind.function}(). actornas.restore loads any model so far."
             )
             raise
-        return load(folder)
+        return trials
 
     def _search_on(self, cluster: str, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
         if not pickling.HAS_CLOUDPICKLE:

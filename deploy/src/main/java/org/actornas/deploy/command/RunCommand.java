@@ -25,8 +25,10 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
+import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -109,6 +111,12 @@ final class RunCommand implements Callable<Integer> {
       hidden = true,
       description = "Only write the hashes of the script and the named files as JSON.")
   private boolean printsInputs;
+
+  @Option(
+      names = "--trials-file",
+      hidden = true,
+      description = "At the end, write the output of nas show --json into this file.")
+  private @Nullable Path trialsFile;
 
   RunCommand(SearchRunner runner, PrintStream out, PrintStream err) {
     this.runner = runner;
@@ -268,6 +276,9 @@ final class RunCommand implements Callable<Integer> {
       Summary shown = json ? summary : OutputOptions.forCaller(summary);
       // A result in a file of its own keeps all its warnings.
       screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(shown) : shown);
+      if (trialsFile != null && interruption.exitCode() == 0) {
+        Files.writeString(trialsFile, ShowCommand.trials(run.path(), run.path()));
+      }
       if (!inStudy) {
         screen.nextSteps(summary);
         MissedConstraints.reject(summary);
@@ -277,7 +288,7 @@ final class RunCommand implements Callable<Integer> {
         log.error(FAILED, e); // the user sees only the message
       }
       throw e;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | UnreadableRunException | InvalidConfigException | RuntimeException e) {
       log.error(UNEXPECTED, e);
       throw new CommandException(
           ExitCode.UNEXPECTED, Failures.unexpected(e) + "; details in " + logging.file(), e);

@@ -105,8 +105,16 @@ final class ShowCommand implements Callable<Integer> {
     }
   }
 
-  private static String job(Path run) throws InvalidConfigException {
-    return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings().job();
+  /**
+   * Returns the output of {@code --json}.
+   *
+   * @param run the original folder, or a copy of it
+   */
+  static String trials(Path run, Path original)
+      throws UnreadableRunException, InvalidConfigException {
+    RunSnapshot search = Runs.at(run).read();
+    String job = new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings().job();
+    return TrialsJson.of(search, original, job) + "\n";
   }
 
   private int showModel() throws Exception {
@@ -142,8 +150,7 @@ final class ShowCommand implements Callable<Integer> {
             "%s is a training run, which has no trials. %s needs a search"
                 .formatted(run, csv ? "--csv" : "--json"));
       }
-      RunSnapshot search = Runs.at(run).read();
-      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, original, job(run)) + "\n");
+      console.print(csv ? TrialsCsv.of(Runs.at(run).read()) : trials(run, original));
     } else if (Run.isTraining(run) || (RunModel.hasBase(run) && SupernetTraining.hasRun(run))) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
