@@ -162,7 +162,7 @@ def _width(model: Model) -> int:
 def auto_classes_of(config: type) -> dict[str, list[str]]:
     """Returns the classes that each Auto class of transformers may build for a class of configs."""
     library, found = sys.modules["transformers"], {}
-    for name in (name for name in dir(library) if name.startswith("AutoModel")):
+    for name in sorted(name for name in library.__all__ if name.startswith("AutoModel")):  # dir() takes seconds
         known = getattr(getattr(library, name), "_model_mapping", None)
         if known is not None and config in known:
             options = known[config] if isinstance(known[config], (list, tuple)) else [known[config]]
