@@ -45,7 +45,6 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 record CertificateAuthority(CertifiedKey identity) {
   private static final String ALGORITHM = "SHA256withRSA";
-  private static final int KEY_BITS = 3072;
 
   /** How far certificates are backdated to allow for clock skew. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
@@ -61,8 +60,7 @@ record CertificateAuthority(CertifiedKey identity) {
    * @param cluster the name in the certificates of all nodes
    * @param validity the time from now until the authority expires
    */
-  static CertificateAuthority create(String cluster, Instant now, Duration validity) {
-    KeyPair keys = newKeys();
+  static CertificateAuthority create(String cluster, KeyPair keys, Instant now, Duration validity) {
     X500Name name =
         new X500NameBuilder(BCStyle.INSTANCE)
             .addRDN(BCStyle.O, cluster)
@@ -95,13 +93,12 @@ record CertificateAuthority(CertifiedKey identity) {
   }
 
   /**
-   * Creates the key and the certificate of a node.
+   * Creates the certificate of a node.
    *
    * @param validity the time from now until the certificate expires. A certificate never outlives
    *     the authority
    */
-  CertifiedKey issue(String cluster, String node, Instant now, Duration validity) {
-    KeyPair keys = newKeys();
+  CertifiedKey issue(String cluster, String node, KeyPair keys, Instant now, Duration validity) {
     X509Certificate authority = identity.certificate();
     Instant end = now.plus(validity);
     Instant last = authority.getNotAfter().toInstant();
@@ -161,10 +158,10 @@ record CertificateAuthority(CertifiedKey identity) {
     }
   }
 
-  private static KeyPair newKeys() {
+  static KeyPair newKeys(int bits) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(KEY_BITS, RANDOM);
+      generator.initialize(bits, RANDOM);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has RSA", e);

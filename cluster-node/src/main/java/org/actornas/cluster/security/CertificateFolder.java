@@ -36,7 +36,10 @@ public final class CertificateFolder {
   private static final Pattern OTHER_CHARACTER = Pattern.compile("[^a-z0-9.-]");
   private static final int MOST_CHARACTERS = 63;
 
+  private static final int KEY_BITS = 3072;
+
   private final Path folder;
+  private final int keyBits;
   private final Clock clock;
 
   /**
@@ -44,6 +47,11 @@ public final class CertificateFolder {
    * @param clock determines when new certificates become valid
    */
   public CertificateFolder(Path folder, Clock clock) {
+    this(folder, clock, KEY_BITS);
+  }
+
+  CertificateFolder(Path folder, Clock clock, int keyBits) {
+    this.keyBits = keyBits;
     this.folder = folder;
     this.clock = clock;
   }
@@ -109,7 +117,10 @@ public final class CertificateFolder {
         hasAuthority
             ? read(authorityFiles)
             : CertificateAuthority.create(
-                cluster.orElse(DEFAULT_CLUSTER), clock.instant(), validity.authority());
+                cluster.orElse(DEFAULT_CLUSTER),
+                CertificateAuthority.newKeys(keyBits),
+                clock.instant(),
+                validity.authority());
     String known = clusterOf(authority, cluster, authorityFiles);
     if (!hasAuthority) {
       createFolder();
@@ -120,7 +131,13 @@ public final class CertificateFolder {
       Pair files = new Pair(name, TlsFile.CERTIFICATE);
       boolean missing = !files.exists();
       if (missing) {
-        files.write(authority.issue(known, name, clock.instant(), validity.nodes()));
+        files.write(
+            authority.issue(
+                known,
+                name,
+                CertificateAuthority.newKeys(keyBits),
+                clock.instant(),
+                validity.nodes()));
       }
       entries.add(files.entry(missing));
     }

@@ -52,7 +52,7 @@ class CertificateFolderTest {
   }
 
   private static CertificateFolder folder(Path path, Instant now) {
-    return new CertificateFolder(path, Clock.fixed(now, ZoneOffset.UTC));
+    return new CertificateFolder(path, Clock.fixed(now, ZoneOffset.UTC), Certificates.KEY_BITS);
   }
 
   private static List<String> nodes(String... names) {

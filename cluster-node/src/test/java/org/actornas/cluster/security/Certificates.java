@@ -3,7 +3,6 @@ package org.actornas.cluster.security;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Clock;
@@ -23,6 +22,11 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** The certificates of a cluster in a folder, as nas certs creates them. */
 public final class Certificates {
+  /**
+   * The least that a node accepts. The usual size takes seconds without the optimizing compiler.
+   */
+  static final int KEY_BITS = 2048;
+
   private final Path folder;
 
   Certificates(Path folder) {
@@ -31,7 +35,7 @@ public final class Certificates {
 
   static Certificates make(Path folder, String cluster, String... nodes) throws Exception {
     var _ =
-        new CertificateFolder(folder, Clock.systemUTC())
+        new CertificateFolder(folder, Clock.systemUTC(), KEY_BITS)
             .add(
                 Optional.of(cluster),
                 List.of(nodes),
@@ -55,9 +59,7 @@ public final class Certificates {
    */
   public static KeyStore.PrivateKeyEntry selfSigned(String cluster, GeneralName address)
       throws Exception {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-    generator.initialize(2048);
-    KeyPair keys = generator.generateKeyPair();
+    KeyPair keys = CertificateAuthority.newKeys(KEY_BITS);
     X500Name name = new X500Name("O=%1$s,OU=core-1,CN=%1$s".formatted(cluster));
     Instant now = Instant.now();
     X509v3CertificateBuilder builder =

@@ -67,7 +67,12 @@ class MutualTlsTest {
     CertifiedKey node =
         new CertificateAuthority(
                 new CertifiedKey(new PemFile(ours.file("ca.key"), TlsFile.KEY).key(), authority))
-            .issue("theirs", "core-1", Instant.now(), Duration.ofDays(9));
+            .issue(
+                "theirs",
+                "core-1",
+                CertificateAuthority.newKeys(Certificates.KEY_BITS),
+                Instant.now(),
+                Duration.ofDays(9));
     new PemFile(folder.resolve("core-1.key"), TlsFile.KEY).write(node.key());
     new PemFile(folder.resolve("core-1.crt"), TlsFile.CERTIFICATE).write(node.certificate());
     new PemFile(folder.resolve("ca.crt"), TlsFile.AUTHORITY).write(authority);

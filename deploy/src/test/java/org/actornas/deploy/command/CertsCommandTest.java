@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.time.Clock;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -39,11 +40,9 @@ class CertsCommandTest {
     return new SmallSearch.Ended(code, Files.readString(output), Files.readString(output));
   }
 
-  private static String subject(Path certificate) throws Exception {
+  private static X509Certificate read(Path certificate) throws Exception {
     try (InputStream file = Files.newInputStream(certificate)) {
-      return ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file))
-          .getSubjectX500Principal()
-          .getName();
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file);
     }
   }
 
@@ -71,7 +70,10 @@ class CertsCommandTest {
               new NodeCertificates(
                   certs.resolve(node + ".key"), certificate, certs.resolve("ca.crt")),
               Clock.systemUTC());
-      assertThat(subject(certificate)).contains("OU=" + node).contains("CN=mine");
+      assertThat(read(certificate).getSubjectX500Principal().getName())
+          .contains("OU=" + node, "CN=mine");
+      assertThat(((RSAKey) read(certificate).getPublicKey()).getModulus().bitLength())
+          .isEqualTo(3072);
     }
   }
 
