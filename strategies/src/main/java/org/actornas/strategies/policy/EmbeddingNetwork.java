@@ -215,13 +215,14 @@ public final class EmbeddingNetwork implements AutoCloseable {
    * decision is encoded as all zeros.
    */
   private Feeds runOn(List<Architecture> architectures, int made) {
-    int row = layout.decisions() * layout.width();
+    int width = layout.width();
+    int row = layout.decisions() * width;
     float[] values = new float[architectures.size() * row];
     for (int i = 0; i < architectures.size(); i++) {
       int[] decisions = architectures.get(i).decisions();
       boolean[] active = space.active(decisions);
       for (int step = 0; step < decisions.length; step++) {
-        int first = i * row + step * layout.width();
+        int first = i * row + step * width;
         if (step < made) {
           values[first + decisions[step]] = active[step] ? 1 : 0;
         } else {

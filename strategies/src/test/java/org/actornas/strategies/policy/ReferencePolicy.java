@@ -20,12 +20,14 @@ final class ReferencePolicy {
   private final SearchSpace space;
   private final PolicySettings settings;
   private final int hidden;
+  private final int width;
   private final Map<String, double[]> variables = new HashMap<>();
 
   ReferencePolicy(SearchSpace space, PolicySettings settings, Map<String, float[]> values) {
     this.space = space;
     this.settings = settings;
     this.hidden = settings.hidden();
+    this.width = space.maxChoices();
     values.forEach(
         (name, floats) -> {
           double[] doubles = new double[floats.length];
@@ -129,7 +131,6 @@ final class ReferencePolicy {
   }
 
   private double[] softmax(String output, int step, double[] h, DoubleUnaryOperator squash) {
-    int width = space.maxChoices();
     double[] w = variable(output);
     double[] b = variable(output + "-bias");
     double[] p = new double[space.choices(step)];
@@ -223,7 +224,6 @@ final class ReferencePolicy {
   }
 
   private double[] recalled(int step, double[] h) {
-    int width = space.maxChoices();
     int columns = (space.size() - 1) * width;
     double[] q = new double[space.choices(step)];
     double sum = 0;
