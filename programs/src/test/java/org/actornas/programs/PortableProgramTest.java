@@ -2,9 +2,12 @@ package org.actornas.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import org.actornas.checkpoint.Disk;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.TrialFiles;
@@ -33,18 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests evaluations that move between worker nodes without a shared folder. */
 @Timeout(60)
 class PortableProgramTest {
-  /**
-   * A program that counts to 30 and reports the count at which it started. It saves its count in a
-   * file and resumes from there.
-   */
+  /** Reports its saved count. Before its node is lost, it adds ten to that count and waits. */
   private static final String COUNTING =
       """
       from=$(cat count || echo 0)
-      for i in $(seq $((from + 1)) 30); do
-        sleep 0.05
-        echo $i > new && mv new count
-        echo "{\\"step\\": $i, \\"reward\\": 1}"
-      done
+      if rm ../../lost; then
+        echo $((from + 10)) > count
+        echo "{\\"step\\": $((from + 10)), \\"reward\\": 1}"
+        sleep 50
+      fi
       echo "{\\"reward\\": $from}"
       """;
 
@@ -108,20 +110,21 @@ class PortableProgramTest {
         System::nanoTime);
   }
 
-  /** Runs the program and simulates the loss of its node at the given step. */
-  private void lose(String node, int step) {
+  /** Runs the program, and loses its node once the leader has a copy with this count. */
+  private void lose(String node, int count) throws IOException {
+    Files.createFile(dir.resolve("lost"));
     PortableProgram lost = on(node, Duration.ZERO);
-    assertThatThrownBy(
-            () ->
-                lost.run(
-                    "7",
-                    "{}",
-                    (reached, report) -> {
-                      if (reached == step) {
-                        lost.close();
-                      }
-                    }))
-        .isInstanceOf(CancellationException.class);
+    Future<Report> run = CompletableFuture.supplyAsync(() -> lost.run("7", "{}", (_, _) -> {}));
+    try (lost) {
+      await().atMost(Duration.ofSeconds(40)).ignoreExceptions().until(() -> copiedCount() == count);
+    }
+    assertThatThrownBy(run::get).hasRootCauseInstanceOf(CancellationException.class);
+  }
+
+  private int copiedCount() throws IOException {
+    try (FileSystem copy = FileSystems.newFileSystem(dir.resolve("copies/7.zip"))) {
+      return Integer.parseInt(Files.readString(copy.getPath("count")).strip());
+    }
   }
 
   private Report end(String node) {
@@ -135,12 +138,12 @@ class PortableProgramTest {
   }
 
   @Test
-  void a_program_continues_on_another_node() {
+  void a_program_continues_on_another_node() throws IOException {
     lose("node-1", 10);
     lose("node-2", 20);
 
     // node-1 still has an outdated folder
-    assertThat(end("node-1").reward()).isBetween(11.0, 20.0);
+    assertThat(end("node-1").reward()).isEqualTo(20);
   }
 
   @Test
