@@ -67,8 +67,7 @@ record CrewPreparation(NodeSettings node, WorkFolders work) {
                     WorkerCrew.StoreAccess.remote(search.weights(), transfer, parts),
                     natives,
                     rejections,
-                    Optional.of(trials),
-                    true)),
+                    Optional.of(trials))),
         parts::tokens,
         () -> parts.busyNanos(System.nanoTime()).stream().mapToLong(Long::longValue).sum(),
         () -> {

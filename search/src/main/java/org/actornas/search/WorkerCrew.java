@@ -48,8 +48,6 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    * @param natives the models of the workers. Each worker closes its own model
    * @param rejections receives a message when all workers are rejected
    * @param kept empty unless trials can outlive their workers
-   * @param mayJoinLate whether other workers may be at work. They would wait for a first lease that
-   *     compiles
    */
   public record Partners(
       String name,
@@ -57,8 +55,12 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
       StoreAccess store,
       NativeResources natives,
       ActorRef<Rejection> rejections,
-      Optional<KeptTrials> kept,
-      boolean mayJoinLate) {
+      Optional<KeptTrials> kept) {
+    /** Whether other workers may be at work. They would wait for a first lease that compiles. */
+    boolean mayJoinLate() {
+      return kept.isPresent();
+    }
+
     /** The partners of workers that begin and end with their search. */
     public Partners(
         String name,
@@ -66,7 +68,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
         StoreAccess store,
         NativeResources natives,
         ActorRef<Rejection> rejections) {
-      this(name, controller, store, natives, rejections, Optional.empty(), false);
+      this(name, controller, store, natives, rejections, Optional.empty());
     }
   }
 

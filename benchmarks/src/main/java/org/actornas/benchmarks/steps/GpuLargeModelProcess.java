@@ -3,6 +3,7 @@ package org.actornas.benchmarks.steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -160,7 +161,7 @@ final class GpuLargeModelProcess {
     double fitted =
         (double) config.finals().lease()
             * minibatch.tokens()
-            / CostModel.GPU.tokensPerSecond(usual, minibatch);
+            / CostModel.GPU.tokensPerSecond(usual, minibatch, Duration.ofHours(1));
     return row("The host's work for a lease on a stand-in for CUDA")
         .with("seconds with %d steps".formatted(MINIBATCHES), seconds)
         .with("seconds of a fitted lease", fitted)

@@ -73,10 +73,6 @@ public enum CostModel {
                 / minibatch.tokens();
   }
 
-  public double tokensPerSecond(CellShape model, TrainingSettings.Sizes minibatch) {
-    return PER_SECOND / of(model, minibatch);
-  }
-
   /** The speed in a run with some time, which may be too short to compile. */
   public double tokensPerSecond(CellShape model, TrainingSettings.Sizes minibatch, Duration time) {
     boolean isCompiled = Compile.AUTO.within(time) != Compile.NEVER;
