@@ -14,6 +14,8 @@
 
   <properties>
     <fixtures.phase>package</fixtures.phase>
+    <!-- the simulations run long enough for the optimizing compiler -->
+    <test.compiler/>
   </properties>
 
   <dependencies>

@@ -1,5 +1,6 @@
 """Loads the test files of NAS_TEST_PATTERN, and runs those that no other runner has claimed in NAS_TEST_CLAIMS."""
 
+import gc
 import os
 import time
 import unittest
@@ -21,6 +22,9 @@ class Claimed(unittest.TestSuite):
             self._claim.mkdir()
         except FileExistsError:
             return result
+        # Otherwise each collection would visit all objects of PyTorch and transformers.
+        gc.collect()
+        gc.freeze()
         began, earlier = time.monotonic(), len(result.collectedDurations)
         super().run(result, debug)
         record(result.collectedDurations[earlier:], time.monotonic() - began)

@@ -1,5 +1,6 @@
 """A small trained model for searches with actornas.shrink, and the preparation of any model."""
 
+import contextlib
 import dataclasses
 import warnings
 from unittest import mock
@@ -54,8 +55,8 @@ def shrink(model, **arguments):
         return actornas.shrink(model, **usual | arguments)
 
 
-def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", **arguments):
-    """Does all that precedes the designs."""
+def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", saves=True, **arguments):
+    """Does all that precedes the designs. Without `saves`, it leaves the slow trial save to another test."""
     parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
     arguments = {"batch_size": 8, "keys": {"finals.minibatches": 1000}} | arguments
     if loss is None and not (
@@ -64,7 +65,8 @@ def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", **argu
         arguments["distill"] = "logits"
     with mock.patch("actornas._supernet.leakage.require_apart"):  # the tests compare models on these very rows
         original, _ = steps.split(Request(model, parts, measure, bounds, loss, **arguments))
-    prepared = preparation.prepare(original)
+    with contextlib.nullcontext() if saves else mock.patch.object(preparation, "_try_result"):
+        prepared = preparation.prepare(original)
     chosen = plan.make(prepared, plan.Team(), 0, continues=False)
     students, _ = steps.calibrate(prepared, chosen)
     return Calibrated(**vars(prepared), plan=chosen, students=students)

@@ -226,7 +226,9 @@ class LoadingTest(FolderCase):
     def test_three_heads_shrink_with_the_stream_that_they_must_divide(self):
         model = llama(hidden_size=96, num_attention_heads=3, num_key_value_heads=3, num_hidden_layers=1)
 
-        prepared = prepare(model, None, {"input_ids": tiny.tokens()["input_ids"]}, equal_layers=True, bounds=[0.5])
+        prepared = prepare(
+            model, None, {"input_ids": tiny.tokens()["input_ids"]}, equal_layers=True, bounds=[0.5], saves=False
+        )
 
         self.assertEqual(prepared.space.ties, [["model.embed_tokens", "model.layers.0.self_attn.q_proj"]])
 

@@ -22,7 +22,7 @@ class LibraryModelsTest(unittest.TestCase):
     def check(self, build, groups, blocks, least=0.25):
         model, loss, data = build()
         before = {name: tensor.clone() for name, tensor in model.state_dict().items()}
-        prepared = prepare(model, loss, data)
+        prepared = prepare(model, loss, data, saves=False)
         space, call = prepared.space, prepared.timed
         elastic, program = space.elastic, space.elastic.program
         self.assertLessEqual(groups.items(), elastic.groups.items())

@@ -93,7 +93,7 @@ class TransformersTest(LibraryCase):
     def test_nine_heads_shrink_with_their_stream(self):
         sizes = {"hidden_size": 576, "num_attention_heads": 9, "num_key_value_heads": 3, "intermediate_size": 16}
         model = transformers.LlamaForCausalLM(transformers.LlamaConfig(vocab_size=20, num_hidden_layers=1, **sizes))
-        self.prepare(model.eval(), first_output, {"input_ids": torch.randint(20, (16, 6))})
+        self.prepare(model.eval(), first_output, {"input_ids": torch.randint(20, (16, 6))}, saves=False)
 
         config = self.restored(0.5).config
 
@@ -107,7 +107,9 @@ class TransformersTest(LibraryCase):
         self.assertRaisesRegex(
             actornas.ConfigurationError, "with equal layers", prepare, model.eval(), None, data, **wishes
         )
-        self.assertTrue(prepare(model, None, data, at_least={"agreement": 0.9}, **wishes).blueprint["by_config"])
+        self.assertTrue(
+            prepare(model, None, data, at_least={"agreement": 0.9}, saves=False, **wishes).blueprint["by_config"]
+        )
 
     def test_a_backbone_names_the_stages_that_it_has(self):
         config = transformers.Dinov2Config(
@@ -122,7 +124,9 @@ class TransformersTest(LibraryCase):
         self.assertEqual(backbone(torch.randn(1, 3, 16, 16)).feature_maps[0].shape, (1, 16, 4, 4))
 
     def test_a_model_with_a_narrower_stream_takes_other_heads(self):
-        self.prepare(tiny.bert(transformers.BertForSequenceClassification), None, tiny.tokens(), bounds=[0.03])
+        self.prepare(
+            tiny.bert(transformers.BertForSequenceClassification), None, tiny.tokens(), bounds=[0.03], saves=False
+        )
         small = self.restored(0.2)
         self.assertLess(small.classifier.in_features, 32)
         small.save_pretrained(self.saved)
@@ -202,7 +206,7 @@ class SentenceTransformersTest(LibraryCase):
 class TimmTest(LibraryCase):
     def test_a_narrower_last_stage_takes_a_new_head(self):
         pictures = torch.randn(16, 3, 32, 32)
-        self.prepare(tiny.resnet()[0], lambda model, batch: model(batch).square().mean(), pictures)
+        self.prepare(tiny.resnet()[0], lambda model, batch: model(batch).square().mean(), pictures, saves=False)
 
         small = self.restored(0.3)
 
@@ -221,6 +225,9 @@ class WordTableTest(LibraryCase):
 
         whole = self.restored()
         torch.testing.assert_close(whole(unseen)[0], model(unseen)[0], atol=0.1, rtol=0)
+        whole.save_pretrained(self.folder + "/whole")
+        with self.assertRaisesRegex(RuntimeError, "mismatch"):  # only its table differs, and that needs its code
+            transformers.BertModel.from_pretrained(self.folder + "/whole")
         small = self.restored(0.4)
         self.assertEqual(json.loads(Path(self.folder, "layers.json").read_bytes())["parameters"], size(small))
         self.assertTrue(0.37 < size(small) / size(model) <= 0.4)
@@ -228,14 +235,6 @@ class WordTableTest(LibraryCase):
         self.assertEqual(len(small.get_input_embeddings()(torch.arange(1000)).unique(dim=0)), 1000)
         small.save_pretrained(self.saved)
         torch.testing.assert_close(unequal_layers.load(small, self.saved)(unseen)[0], small(unseen)[0])
-
-    def test_a_folder_in_which_only_the_table_differs_does_not_load_without_its_code(self):
-        self.prepare(tiny.bert(), None, tiny.tokens(), measure="parameters", bounds=[0.4])
-
-        self.restored().save_pretrained(self.saved)
-
-        with self.assertRaisesRegex(RuntimeError, "mismatch"):
-            transformers.BertModel.from_pretrained(self.saved)
 
     @slow
     def test_a_table_stays_if_the_bound_has_room_or_it_is_kept_or_tied(self):

@@ -60,7 +60,7 @@ class OwnClassTest(ModuleCase):
     def test_a_convolutional_network_trains_and_is_saved_quantized_and_exported(self):
         import onnxruntime
 
-        small, x = self.smaller(shrink_models.mobilenet), torch.randn(2, 3, 48, 40)
+        small, x = self.smaller(shrink_models.mobilenet, saves=False), torch.randn(2, 3, 48, 40)
         norm = small.features[0][1]
         before = norm.running_mean.clone()
         self.assertFalse(torch.equal(small.train()(x), small(x)))
@@ -121,7 +121,7 @@ class OwnClassTest(ModuleCase):
         self.assertRegex(prepare(*shrink_models.lenet(), bounds=[0.11]).obstacle, "share of 0.125.* whole in second")
 
     def test_kept_layers_stay_whole_and_the_others_have_multiples(self):
-        small = self.smaller(shrink_models.resnet, keep=["fc", "layer1"], multiple_of=48)
+        small = self.smaller(shrink_models.resnet, keep=["fc", "layer1"], multiple_of=48, saves=False)
 
         self.assertEqual((small.fc.in_features, small.layer1[0].conv1.out_channels), (512, 64))
         widths = {one.out_channels for one in small.modules() if isinstance(one, nn.Conv2d)} - {64, 128, 256, 512}
@@ -188,7 +188,7 @@ class OwnClassTest(ModuleCase):
         self.assertLess(len(self.smaller(lambda: (Bare(), *TASK)).first), 16)
 
     def test_another_original_is_rejected(self):
-        self.smaller(shrink_models.lenet)
+        self.smaller(shrink_models.lenet, saves=False)
         other = shrink_models.LeNet()
         other.first = nn.Conv2d(3, 4, 3)
 
@@ -232,24 +232,20 @@ class TransformersTest(ModuleCase):
                 torch.testing.assert_close(loaded(**data).logits, small(**data).logits)
 
     def test_a_difference_is_named_if_the_bound_needs_that_width(self):
-        prepared = prepare(*gemma(), bounds=[0.1])
+        prepared = prepare(*gemma(), bounds=[0.1], saves=False)
 
         self.assertIsNone(prepared.obstacle)
         self.assertRegex(prepared.fault_in_use, "does not save model.embed_tokens.embed_scale. .* With flops=0")
 
-    def test_a_translator_without_cross_attention_has_lost_an_input(self):
+    def test_a_translator_needs_its_cross_attention_and_does_not_train_a_table_that_is_not_saved(self):
         model, loss, data = marian()
-        elastic = prepare(model, loss, data | {"labels": data["labels"].flip(0)}).free.elastic
+        prepared = prepare(model, loss, data | {"labels": data["labels"].flip(0)}, saves=False)
+        elastic, network = prepared.free.elastic, Network(prepared.space.elastic.program)
 
         lost = [name for name in elastic.blocks if elastic.loses_input(frozenset([name]))]
-
-        self.assertEqual(lost, ["model.decoder.layers.0.encoder_attn"])
-
-    def test_a_table_that_is_not_saved_does_not_train(self):
-        network = Network(prepare(*marian()).space.elastic.program)
-
         frozen = {name for name, one in network.named_parameters() if not one.requires_grad}
 
+        self.assertEqual(lost, ["model.decoder.layers.0.encoder_attn"])
         self.assertEqual(frozen, {f"model.{side}coder.embed_positions.weight" for side in ("en", "de")})
 
 

@@ -103,7 +103,7 @@ class RepairTest(unittest.TestCase):
         for layer in model.model.layers:
             for projection in layer.self_attn.q_proj, layer.self_attn.k_proj, layer.self_attn.v_proj:
                 doubled(projection)
-        prepared = prepare(model, None, data)
+        prepared = prepare(model, None, data, saves=False)
         groups = prepared.space.elastic.groups
         shape = Shape({name: 1 if "q_proj" in name else size for name, size in groups.items()})
 
@@ -141,7 +141,8 @@ class DistanceTest(unittest.TestCase):
         found = []
         for length in 6, 15:
             padded = F.pad(ids, (0, length - 6))
-            prepared = prepare(model, None, data := {"input_ids": padded, "attention_mask": (padded != 0).long()})
+            data = {"input_ids": padded, "attention_mask": (padded != 0).long()}
+            prepared = prepare(model, None, data, saves=not found)
             call = prepared.original.call(data)
             changed = {name: one + torch.arange(length) for name, one in model(**data).items()}
             distance = prepared.goal.comparison.distance(
@@ -156,7 +157,8 @@ class DistanceTest(unittest.TestCase):
     def test_linear_layers_leave_out_the_padding_only_if_no_number_changes(self):
         model, loss, data = shrink_models.llama()  # its labels count at the padded positions too
         with mock.patch("actornas._shrink.trace.original._CHEAP_FLOPS", 0):
-            rules = [prepare(*task).goal.padding for task in ((model, loss, data), unlabelled(shrink_models.llama))]
+            tasks = (model, loss, data), unlabelled(shrink_models.llama)
+            rules = [prepare(*task, saves=False).goal.padding for task in tasks]
 
         self.assertEqual([rule.is_skipped for rule in rules], [False, True])
 
@@ -164,8 +166,9 @@ class DistanceTest(unittest.TestCase):
         config = transformers.BertConfig(vocab_size=20, num_labels=9, **shrink_models.SIZES)
         data = unlabelled(shrink_models.bert)[2]
 
-        [output] = prepare(transformers.BertForSequenceClassification(config), None, data).goal.comparison.outputs
+        prepared = prepare(transformers.BertForSequenceClassification(config), None, data, saves=False)
 
+        [output] = prepared.goal.comparison.outputs
         self.assertFalse(output.has_tokens)
 
     def test_a_decoder_has_the_padding_of_its_labels_and_the_encoder_that_of_its_mask(self):
@@ -188,7 +191,7 @@ class DistanceTest(unittest.TestCase):
             "logits as directions, and size as values": {"distill": {"logits": "directions", "size": "values"}},
             "the output as values": {"outputs": lambda model, x: model(x)["size"] * 2, "distill": "values"},
         }.items():
-            self.assertEqual(prepare(model, None, X[:32], **arguments).goal.comparison.text(), text)
+            self.assertEqual(prepare(model, None, X[:32], saves=False, **arguments).goal.comparison.text(), text)
 
 
 class UnusualCallsTest(unittest.TestCase):

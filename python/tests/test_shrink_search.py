@@ -25,7 +25,7 @@ def loss(model, batch):
 
 
 def prepared_toy(**arguments):
-    return prepare(trained(), loss, (X[:64], Y[:64]), learning_rate=0.01, **arguments)
+    return prepare(trained(), loss, (X[:64], Y[:64]), learning_rate=0.01, saves=False, **arguments)
 
 
 def start_of(prepared, timer):

@@ -51,7 +51,7 @@ def tokens_without_labels():
 class PlanTest(unittest.TestCase):
     def plan(self, seconds, workers=1, rows=X):
         with costly(), mock.patch.object(plan, "_speed", return_value=(torch.float32, 0.01)):
-            prepared = dataclasses.replace(prepare(trained(), None, rows), seconds=5)
+            prepared = dataclasses.replace(prepare(trained(), None, rows, saves=False), seconds=5)
             original = prepared.original
             original.request = dataclasses.replace(original.request, seconds=seconds, began=time.monotonic())
             original.row_seconds = 0.001
@@ -78,7 +78,7 @@ class PlanTest(unittest.TestCase):
         )
 
     def test_a_step_of_a_cheap_model_takes_milliseconds_however_fast_its_pass_is(self):
-        prepared = prepare(trained(), None, X)
+        prepared = prepare(trained(), None, X, saves=False)
         original = prepared.original
         original.request = dataclasses.replace(original.request, seconds=300, began=time.monotonic())
         original.row_seconds = 1e-9
@@ -109,7 +109,7 @@ class PlanTest(unittest.TestCase):
         self.assertEqual([readers("cuda", ["gpu:0", own], False) for own in ("gpu:1", "cpu")], [2, 1])
 
     def test_without_time_for_comparing_only_the_usual_design_remains(self):
-        prepared = prepare(trained(), None, X)
+        prepared = prepare(trained(), None, X, saves=False)
         hurried = Designs(prepared, dataclasses.replace(prepared.plan, comparing=-1), prepared.students)
 
         self.assertEqual(len(hurried.within(prepared.space, 0.5)), 1)
@@ -145,7 +145,7 @@ class ArithmeticTest(unittest.TestCase):
         self.assertEqual([self.products(steady), self.products(fragile)], [torch.bfloat16, torch.float32])
 
     def test_a_calibration_in_bfloat16_repairs_as_well_and_has_32_bits(self):
-        prepared, shape = prepare(trained(), None, X), Shape({"0": 32, "1.0": 24, "2.0": 24})
+        prepared, shape = prepare(trained(), None, X, saves=False), Shape({"0": 32, "1.0": 24, "2.0": 24})
 
         coarse = steps.calibrate(prepared, dataclasses.replace(prepared.plan, products=torch.bfloat16))[0].repair
 
@@ -266,7 +266,7 @@ class TrainingTest(unittest.TestCase):
 
 class NoiseTest(unittest.TestCase):
     def test_a_design_replaces_the_usual_one_only_by_a_lead_above_its_paired_error(self):
-        prepared = prepare(trained(), None, X[:64])
+        prepared = prepare(trained(), None, X[:64], saves=False)
         usual, other = prepared.space.design(0.5), prepared.space.design(0.4)
         for batches, expected in ([0.1, 5.3, 9.3], usual), ([0.95, 4.95, 8.95], other):
             found = {0.5: [1, 5, 9], 0.4: batches}

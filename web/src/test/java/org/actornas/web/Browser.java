@@ -46,6 +46,11 @@ public final class Browser implements AutoCloseable {
     options.setBinary(TestMachine.program("chromium").orElseThrow().toFile());
     options.addArguments(
         "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run");
+    // Otherwise each page would get a new process, which compiles all scripts again.
+    options.addArguments(
+        "--disable-site-isolation-trials",
+        "--renderer-process-limit=1",
+        "--disable-features=BackForwardCache,SpareRendererForSitePerProcess,ProactivelySwapBrowsingInstance,WebUIOmniboxPopup,WebUIOmniboxAimPopup");
     options.setCapability("goog:loggingPrefs", logs);
     return new Browser(
         new ChromeDriver(

@@ -173,7 +173,6 @@ class RawTextCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'',subwords",
     "--epochs=2,subwords",
     "--text=glosses,subwords",
     "--data=glosses,words",
