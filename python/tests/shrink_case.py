@@ -56,7 +56,7 @@ def shrink(model, **arguments):
 
 
 def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", saves=True, **arguments):
-    """Does all that precedes the designs. Without `saves`, it leaves the slow trial save to another test."""
+    """Does all that precedes the designs. With `saves=False`, it leaves the slow export to another test."""
     parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
     arguments = {"batch_size": 8, "keys": {"finals.minibatches": 1000}} | arguments
     if loss is None and not (

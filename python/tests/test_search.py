@@ -22,8 +22,10 @@ class SearchTest(SearchCase):
             seen.append(choices["value"])
             return 1 / len(choices["value"])
 
-        trials = actornas.search(objective, {"value": values}, settings={"evaluation": {"attempts": 1}}, quiet=True)
+        with mock.patch("actornas._search.load", side_effect=AssertionError("a second start of nas")):
+            trials = actornas.search(objective, {"value": values}, settings={"evaluation": {"attempts": 1}}, quiet=True)
 
+        self.assertEqual(vars(trials), vars(actornas.load(trials.folder)))
         self.assertCountEqual(map(repr, seen), map(repr, values))
         self.assertEqual(repr([trial["value"] for trial in trials]), repr(seen))
         self.assertEqual((trials.best.choices, trials.best.numbers), ({"value": values[3]}, {"loss": 1 / 13}))

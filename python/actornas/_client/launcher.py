@@ -68,7 +68,8 @@ def find() -> str:
     """Returns the path of nas, which must have the version of this package."""
     nas = _located()
     # Asking takes a start of Java, and in a clone it would hide the progress of a build.
-    if Path(nas) not in (bundled.HOME / "bin/nas", _PACKAGES.parent / "bin/nas", _PACKAGES.parent / "nas"):
+    beside = [_PACKAGES.parent / "bin/nas", _PACKAGES.parent / "nas"] if _PACKAGES.name == "python" else []
+    if Path(nas) not in (bundled.HOME / "bin/nas", *beside):
         _require_own_version(nas)
     return nas
 

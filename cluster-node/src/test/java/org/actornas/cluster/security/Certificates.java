@@ -23,7 +23,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** The certificates of a cluster in a folder, as nas certs creates them. */
 public final class Certificates {
   /**
-   * The least that a node accepts. The usual size takes seconds without the optimizing compiler.
+   * The smallest size that a node accepts. The usual size takes seconds without the optimizing
+   * compiler.
    */
   static final int KEY_BITS = 2048;
 

@@ -277,7 +277,7 @@ final class RunCommand implements Callable<Integer> {
       // A result in a file of its own keeps all its warnings.
       screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(shown) : shown);
       if (trialsFile != null && interruption.exitCode() == 0) {
-        Files.writeString(trialsFile, ShowCommand.trials(run.path(), run.path()));
+        writeTrials(run.path(), trialsFile);
       }
       if (!inStudy) {
         screen.nextSteps(summary);
@@ -288,10 +288,18 @@ final class RunCommand implements Callable<Integer> {
         log.error(FAILED, e); // the user sees only the message
       }
       throw e;
-    } catch (IOException | UnreadableRunException | InvalidConfigException | RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       log.error(UNEXPECTED, e);
       throw new CommandException(
           ExitCode.UNEXPECTED, Failures.unexpected(e) + "; details in " + logging.file(), e);
+    }
+  }
+
+  private static void writeTrials(Path run, Path file) throws IOException {
+    try {
+      Files.writeString(file, ShowCommand.trials(run, run));
+    } catch (UnreadableRunException | InvalidConfigException _) {
+      // the search has succeeded. Without the file, the caller asks nas show, which names the cause
     }
   }
 

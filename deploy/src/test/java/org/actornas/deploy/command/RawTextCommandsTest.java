@@ -173,6 +173,7 @@ class RawTextCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'',subwords",
     "--epochs=2,subwords",
     "--text=glosses,subwords",
     "--data=glosses,words",
