@@ -14,8 +14,6 @@
 
   <properties>
     <fixtures.phase>package</fixtures.phase>
-    <!-- the simulations run long enough for the optimizing compiler -->
-    <test.compiler/>
   </properties>
 
   <dependencies>
@@ -77,6 +75,13 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>integration</id>
+      <properties>
+        <!-- these simulations run long enough for the optimizing compiler -->
+        <test.compiler/>
+      </properties>
     </profile>
   </profiles>
 </project>
