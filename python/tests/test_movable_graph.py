@@ -90,6 +90,13 @@ class MovableGraphTest(unittest.TestCase):
                 self.write(model, X)
                 self.assert_moves(X[:2, :4], model(X[:2, :4]))
 
+    def test_a_graph_takes_tensors_that_lie_differently_in_memory(self):
+        model = Custom(lambda x, layer: layer(x.view(x.shape[0], -1)), nn.Linear(40, 2))
+
+        self.write(model, X)
+
+        torch.testing.assert_close(torch.export.load(self.path).module()(X.mT.contiguous().mT), model(X))
+
     def test_the_graph_of_a_language_model_moves(self):
         sizes = {"hidden_size": 8, "num_hidden_layers": 1, "num_attention_heads": 2, "num_key_value_heads": 1}
         model = transformers.Qwen2ForCausalLM(transformers.Qwen2Config(vocab_size=20, intermediate_size=16, **sizes))

@@ -64,6 +64,21 @@ class MemoryBufferTest {
   }
 
   @Test
+  void the_counter_of_a_request_decides_its_sample() {
+    TestProbe<BufferProtocol.Sampled> probe = kit.createTestProbe();
+    buffer.tell(
+        new BufferProtocol.Store(5, CELLS, kit.<BufferProtocol.Stored>createTestProbe().ref()));
+
+    for (int request = 0; request < 40; request++) {
+      buffer.tell(new BufferProtocol.Sample(request % 20, 1, probe.ref()));
+    }
+
+    List<BufferProtocol.Sampled> first = probe.receiveSeveralMessages(20);
+    assertThat(first).flatMap(BufferProtocol.Sampled::architectures).hasSameElementsAs(CELLS);
+    assertThat(probe.receiveSeveralMessages(20)).isEqualTo(first);
+  }
+
+  @Test
   void a_snapshot_has_what_was_stored_before_it() {
     TestProbe<BufferSnapshot> probe = kit.createTestProbe();
     TestProbe<BufferProtocol.Stored> stored = kit.createTestProbe();

@@ -1,13 +1,17 @@
 package org.actornas.strategies.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.SearchSpace.Condition;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.strategies.CellSpace;
 import org.actornas.tensorflow.SessionSettings;
@@ -50,6 +54,35 @@ class EmbeddingNetworkTest {
 
       assertThat(changed).as("of 23 decisions; a random cell differs in 17").isLessThan(4);
       assertThat(gained).isGreaterThan(1);
+    }
+  }
+
+  @Test
+  void only_an_active_decision_changes_a_prediction() {
+    SearchSpace space =
+        new SearchSpace(
+            List.of(
+                new Decision("optimizer", List.<Object>of("adam", "sgd")),
+                new Decision(
+                    "momentum", List.<Object>of(0, 0.9), List.of(new Condition(0, Set.of(1))))));
+    List<Architecture> all =
+        List.of(
+            Architecture.of(0, 0),
+            Architecture.of(0, 1),
+            Architecture.of(1, 0),
+            Architecture.of(1, 1));
+
+    try (EmbeddingNetwork network =
+        EmbeddingNetwork.open(
+            EmbeddingNetwork.Kind.PREDICTOR,
+            space,
+            new CounterRandom(1),
+            SessionSettings.singleThreaded())) {
+      network.train(all, new double[] {-1, 1, -1, 1});
+      float[] predicted = network.predict(all, space.size());
+
+      assertThat(predicted[1]).isCloseTo(predicted[0], within(1e-5f));
+      assertThat(predicted[3]).isGreaterThan(predicted[2] + 0.5f);
     }
   }
 }
