@@ -58,7 +58,9 @@ need_pytorch() {
 # Runs Maven, and fails if one of its tests was skipped.
 all_tests_pass() {
   rm -rf -- */target/{surefire,failsafe}-reports
-  "$@"
+  local status=0
+  "$@" || status=$?
   record_java_times
+  ((status == 0)) || return "$status"
   .ci/no-skips
 }
