@@ -140,6 +140,7 @@ class SlowSearchTest(SearchCase):
             (weights @ weights).sum().backward()
             return weights.grad.mean() * choices["n"]
 
+        self.addCleanup(torch.set_num_threads, torch.get_num_threads())
         torch.set_num_threads(2)
         objective({"n": 1})
         settings = {"evaluation.timeout": "10s"}

@@ -102,6 +102,7 @@ class SlowShrinkTest(SearchCase):
     # On some processors, the last bits of a remembered output depend on the batch in which the teacher first saw its
     # row.
     @mock.patch("actornas._shrink.distil.distillation._CACHED_BYTES", 0)
+    @mock.patch.dict(os.environ, OMP_NUM_THREADS="1")  # otherwise a busy machine changes the rounding
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():
             self.wait_until(
