@@ -58,7 +58,7 @@ class ClusterSurvivalTest {
   @Tag("slow")
   @Test
   void workers_come_and_go_within_an_epoch() throws Exception {
-    NodeProcess core = cluster.cores(1).core(1).start();
+    NodeProcess core = cluster.asShipped().cores(1).core(1).start();
     NodeProcess drained = cluster.worker(1).start();
     cluster.awaitWorkerNodes(1);
     cluster.submit(core, SEARCH);

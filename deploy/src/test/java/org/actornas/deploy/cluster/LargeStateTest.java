@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class LargeStateTest {
+  /** The copies of these weights can exceed the usual heap of a node in a test. */
+  private static final String JVM = "-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+
   @RegisterExtension private final TestCluster cluster = new TestCluster();
 
   @Test
@@ -29,7 +32,10 @@ class LargeStateTest {
             .config(cluster.folder());
     Path train = cluster.folder().resolve("text").resolve("train.txt");
     Files.writeString(train, Files.readString(train).repeat(10));
-    NodeProcess core = cluster.asShipped().start(1);
+    NodeProcess core = cluster.asShipped().cores(1).core(1).byScript(JVM).start();
+    cluster.worker(1).byScript(JVM).start();
+    core.awaitStarted();
+    cluster.awaitWorkerNodes(1);
 
     TestCluster.client(core).submit(TestCluster.RUN, config, 0, 1);
     cluster.awaitFinished();
