@@ -18,7 +18,6 @@ class ClusterMemoryTest {
   private static final ClusterSearch SEARCH =
       new ClusterSearch(2, List.of("model.hidden-size = 512"));
 
-  private static final String JVM = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ";
   private static final long MEGABYTE = 1 << 20;
   private static final int OUT_OF_MEMORY = 137;
 
@@ -27,7 +26,7 @@ class ClusterMemoryTest {
   @Test
   void a_worker_whose_heap_is_too_small_ends_and_its_lease_goes_elsewhere() throws Exception {
     NodeProcess core = cluster.start(1);
-    NodeProcess poor = cluster.worker(2).byScript(JVM + "-Xmx40m").start();
+    NodeProcess poor = cluster.worker(2).byScript(NodeProcess.SMALL_JVM + "-Xmx40m").start();
 
     assertThatItsLeaseGoesElsewhere(core, poor);
 
@@ -37,7 +36,7 @@ class ClusterMemoryTest {
   @Test
   void a_worker_whose_native_memory_is_too_small_ends_and_its_lease_goes_elsewhere()
       throws Exception {
-    String jvm = JVM + "-Xmx128m ";
+    String jvm = NodeProcess.SMALL_JVM + "-Xmx128m ";
     NodeProcess core = cluster.start(0);
     NodeProcess healthy = cluster.worker(1).byScript(jvm).start();
     cluster.awaitWorkerNodes(1);

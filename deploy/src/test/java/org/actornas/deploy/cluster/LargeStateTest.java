@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class LargeStateTest {
   /** The copies of these weights can exceed the usual heap of a node in a test. */
-  private static final String JVM = "-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+  private static final String JVM = NodeProcess.SMALL_JVM + "-Xmx1g";
 
   @RegisterExtension private final TestCluster cluster = new TestCluster();
 

@@ -21,6 +21,9 @@ import org.awaitility.Awaitility;
 
 /** A node in its own JVM. Tests can stop, kill and restart it. */
 final class NodeProcess {
+  /** Options for {@link #byScript} that keep a JVM small. Further ones can be appended. */
+  static final String SMALL_JVM = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ";
+
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
